@@ -95,8 +95,7 @@
         <archunit.version>1.5.0</archunit.version>
         <pcollections.version>5.0.0</pcollections.version>
         <dnsjava.version>3.7.1</dnsjava.version>
-        <!-- The last that runs on JDK 17. -->
-        <error-prone.version>2.42.0</error-prone.version>
+        <palantir-java-format.version>2.103.0</palantir-java-format.version>
         <nullaway.version>0.12.12</nullaway.version>
 
         <!-- What we build with. -->
@@ -110,12 +109,10 @@
         <jacoco-plugin.version>0.8.16</jacoco-plugin.version>
         <jar-plugin.version>3.5.1</jar-plugin.version>
         <resources-plugin.version>3.5.0</resources-plugin.version>
-        <!-- 3.10 and later refuse the formatter below under JDK 25. -->
         <spotless-plugin.version>3.9.0</spotless-plugin.version>
         <surefire.version>3.5.6</surefire.version>
         <versions-plugin.version>2.18.0</versions-plugin.version>
-        <!-- The last that runs on JDK 17; it knows JDK 25's compiler too. -->
-        <google-java-format.version>1.28.0</google-java-format.version>
+        <palantir-java-format.version>2.103.0</palantir-java-format.version>
     </properties>
 
     <dependencyManagement>
@@ -343,11 +340,9 @@
                             <include>*/src/*/java/**/*.java</include>
                             <include>*/*/src/*/java/**/*.java</include>
                         </includes>
-                        <googleJavaFormat>
-                            <version>${google-java-format.version}</version>
-                            <style>AOSP</style>
-                            <reorderImports>true</reorderImports>
-                        </googleJavaFormat>
+                        <palantirJavaFormat>
+                            <version>${palantir-java-format.version}</version>
+                        </palantirJavaFormat>
                     </java>
                 </configuration>
             </plugin>

@@ -18,7 +18,6 @@ import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.config.DisseminationMode;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -107,8 +106,7 @@ public final class GossipConfig {
          * @param port the port, or 0 for the one that the node listens on
          */
         public Builder advertise(String address, int port) {
-            settings =
-                    settings.bind(it -> it.withAdvertisedAddress(address).withAdvertisedPort(port));
+            settings = settings.bind(it -> it.withAdvertisedAddress(address).withAdvertisedPort(port));
             return this;
         }
 

@@ -16,7 +16,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.model.Visibility;
-
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.gossipdiscovery;
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.client.NodeClient;
-
 import java.io.IOException;
 
 /**

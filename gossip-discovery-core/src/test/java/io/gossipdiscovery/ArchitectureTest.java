@@ -8,7 +8,6 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -17,7 +16,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-
 import io.gossipdiscovery.config.DisseminationMode;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.messaging.EventsLost;
@@ -26,50 +24,39 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Visibility;
-
-import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
-
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** Keeps the rules of ARCHITECTURE.md, such as which package may use which. */
 class ArchitectureTest {
     /** The top-level packages. Each may use only those further down in this list. */
-    private static final List<String> PACKAGES =
-            List.of(
-                    "",
-                    "internal.client",
-                    "internal.node",
-                    "internal.report",
-                    "internal.catalog",
-                    "internal.balancer",
-                    "internal.transport",
-                    "internal.swim",
-                    "internal.config",
-                    "diagnostics",
-                    "catalog",
-                    "routing",
-                    "messaging",
-                    "config",
-                    "model",
-                    "internal.common",
-                    "annotation");
+    private static final List<String> PACKAGES = List.of(
+            "",
+            "internal.client",
+            "internal.node",
+            "internal.report",
+            "internal.catalog",
+            "internal.balancer",
+            "internal.transport",
+            "internal.swim",
+            "internal.config",
+            "diagnostics",
+            "catalog",
+            "routing",
+            "messaging",
+            "config",
+            "model",
+            "internal.common",
+            "annotation");
 
     /** The parts of the protocol. A part may use only those further down in this list. */
-    private static final List<String> LAYERS =
-            Stream.of(
-                            "",
-                            ".sync",
-                            ".failuredetector",
-                            ".events",
-                            ".gossip",
-                            ".membership",
-                            ".runtime",
-                            ".message")
-                    .map(it -> "io.gossipdiscovery.internal.swim" + it)
-                    .toList();
+    private static final List<String> LAYERS = Stream.of(
+                    "", ".sync", ".failuredetector", ".events", ".gossip", ".membership", ".runtime", ".message")
+            .map(it -> "io.gossipdiscovery.internal.swim" + it)
+            .toList();
 
     /** These packages get time and randomness as arguments, and have no threads. */
     private static final String[] PURE = {
@@ -82,34 +69,27 @@ class ArchitectureTest {
     /** These methods start a JDK thread that keeps the class loader of the first application. */
     private static final String JDK_TIMEOUTS = "completeOnTimeout|orTimeout|delayedExecutor";
 
-    private static final JavaClasses CLASSES =
-            new ClassFileImporter()
-                    .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                    .importPackages("io.gossipdiscovery");
+    private static final JavaClasses CLASSES = new ClassFileImporter()
+            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .importPackages("io.gossipdiscovery");
 
     @Test
     void dependenciesRunDownwards() {
         assertThat(CLASSES.stream().map(ArchitectureTest::topLevelOf).distinct())
                 .containsExactlyInAnyOrderElementsOf(PACKAGES);
         assertThat(CLASSES.stream().flatMap(it -> it.getDirectDependenciesFromSelf().stream()))
-                .filteredOn(
-                        it -> it.getTargetClass().getPackageName().startsWith("io.gossipdiscovery"))
-                .filteredOn(
-                        it ->
-                                PACKAGES.indexOf(topLevelOf(it.getTargetClass()))
-                                        < PACKAGES.indexOf(topLevelOf(it.getOriginClass())))
-                .map(
-                        it ->
-                                it.getOriginClass().getSimpleName()
-                                        + " uses "
-                                        + it.getTargetClass().getSimpleName())
+                .filteredOn(it -> it.getTargetClass().getPackageName().startsWith("io.gossipdiscovery"))
+                .filteredOn(it -> PACKAGES.indexOf(topLevelOf(it.getTargetClass()))
+                        < PACKAGES.indexOf(topLevelOf(it.getOriginClass())))
+                .map(it -> it.getOriginClass().getSimpleName()
+                        + " uses "
+                        + it.getTargetClass().getSimpleName())
                 .as("only the object that the API's factory method returns")
                 .containsOnly("RunningNode uses GossipDiscovery");
     }
 
     private static String topLevelOf(JavaClass type) {
-        return type.getPackageName()
-                .replaceFirst("^io\\.gossipdiscovery\\.?((internal\\.)?\\w*).*", "$1");
+        return type.getPackageName().replaceFirst("^io\\.gossipdiscovery\\.?((internal\\.)?\\w*).*", "$1");
     }
 
     @Test
@@ -150,22 +130,16 @@ class ArchitectureTest {
                 .that()
                 .resideInAPackage("io.gossipdiscovery.internal.swim..")
                 .should()
-                .onlyDependOnClassesThat(
-                        resideOutsideOfPackage("io.gossipdiscovery..")
-                                .or(
-                                        resideInAnyPackage(
-                                                "..internal.swim..",
-                                                "..internal.config..",
-                                                "..internal.common.."))
-                                .or(
-                                        belongToAnyOf(
-                                                Address.class,
-                                                NodeId.class,
-                                                MemberStatus.class,
-                                                Visibility.class,
-                                                UserEvent.class,
-                                                EventsLost.class,
-                                                DisseminationMode.class)))
+                .onlyDependOnClassesThat(resideOutsideOfPackage("io.gossipdiscovery..")
+                        .or(resideInAnyPackage("..internal.swim..", "..internal.config..", "..internal.common.."))
+                        .or(belongToAnyOf(
+                                Address.class,
+                                NodeId.class,
+                                MemberStatus.class,
+                                Visibility.class,
+                                UserEvent.class,
+                                EventsLost.class,
+                                DisseminationMode.class)))
                 .check(CLASSES);
     }
 
@@ -213,9 +187,8 @@ class ArchitectureTest {
                 .areAssignableTo(Thread.class)
                 .orShould()
                 .dependOnClassesThat()
-                .haveNameMatching(
-                        "java\\.util\\.concurrent\\.(?!TimeUnit).*|java\\.util\\.Timer.*"
-                                + "|java\\.security\\.SecureRandom|org\\.slf4j\\..*")
+                .haveNameMatching("java\\.util\\.concurrent\\.(?!TimeUnit).*|java\\.util\\.Timer.*"
+                        + "|java\\.security\\.SecureRandom|org\\.slf4j\\..*")
                 .check(CLASSES);
     }
 
@@ -231,8 +204,7 @@ class ArchitectureTest {
                 .haveNameMatching(".*(Thread|Executor|Random|Clock).*|java\\.(net|io|nio)\\..*")
                 .orShould()
                 .dependOnClassesThat()
-                .resideOutsideOfPackages(
-                        "java..", "io.gossipdiscovery..", "org.jspecify..", "org.pcollections")
+                .resideOutsideOfPackages("java..", "io.gossipdiscovery..", "org.jspecify..", "org.pcollections")
                 .check(CLASSES);
     }
 
@@ -240,23 +212,14 @@ class ArchitectureTest {
     @Test
     void theProtocolDoesNotIterateInHashOrder() {
         assertThat(CLASSES.stream())
-                .filteredOn(
-                        type ->
-                                type.getPackageName()
-                                        .startsWith("io.gossipdiscovery.internal.swim"))
-                .filteredOn(
-                        type ->
-                                type.getConstructorCallsFromSelf().stream()
-                                        .map(call -> call.getTargetOwner().getName())
-                                        .anyMatch("java.util.HashMap"::equals))
+                .filteredOn(type -> type.getPackageName().startsWith("io.gossipdiscovery.internal.swim"))
+                .filteredOn(type -> type.getConstructorCallsFromSelf().stream()
+                        .map(call -> call.getTargetOwner().getName())
+                        .anyMatch("java.util.HashMap"::equals))
                 .isNotEmpty()
                 .flatMap(JavaClass::getMethodCallsFromSelf)
-                .noneMatch(
-                        call ->
-                                call.getTargetOwner().isAssignableTo(java.util.Map.class)
-                                        && call.getTarget()
-                                                .getName()
-                                                .matches("values|keySet|entrySet"));
+                .noneMatch(call -> call.getTargetOwner().isAssignableTo(java.util.Map.class)
+                        && call.getTarget().getName().matches("values|keySet|entrySet"));
         noClasses()
                 .that()
                 .resideInAPackage("io.gossipdiscovery.internal.swim..")
@@ -297,16 +260,11 @@ class ArchitectureTest {
     void nothingRunsInTheCommonPool() {
         noClasses()
                 .should()
-                .callMethodWhere(
-                        DescribedPredicate.<JavaMethodCall>describe(
-                                "an asynchronous method without an executor",
-                                call ->
-                                        call.getName().endsWith("Async")
-                                                && call.getTarget().getRawParameterTypes().stream()
-                                                        .noneMatch(
-                                                                type ->
-                                                                        type.isEquivalentTo(
-                                                                                Executor.class))))
+                .callMethodWhere(DescribedPredicate.<JavaMethodCall>describe(
+                        "an asynchronous method without an executor",
+                        call -> call.getName().endsWith("Async")
+                                && call.getTarget().getRawParameterTypes().stream()
+                                        .noneMatch(type -> type.isEquivalentTo(Executor.class))))
                 .orShould()
                 .callMethodWhere(target(nameMatching("commonPool|parallel|parallelStream")))
                 .check(CLASSES);

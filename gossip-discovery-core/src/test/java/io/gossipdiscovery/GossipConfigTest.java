@@ -1,51 +1,46 @@
 package io.gossipdiscovery;
 
 import static io.gossipdiscovery.internal.config.Setting.DISSEMINATION_MODE;
-
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-
-import static java.util.Map.entry;
 
 import io.gossipdiscovery.config.DisseminationMode;
 import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
-
-import org.junit.jupiter.api.Test;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 class GossipConfigTest {
     private static final String KEY = Base64.getEncoder().encodeToString(new byte[32]);
 
     @Test
     void eachMethodChangesItsOwnSetting() {
-        NodeConfig config =
-                GossipConfig.builder()
-                        .cluster("shop")
-                        .advertise("10.0.0.1", 2)
-                        .bind("0.0.0.0", 1)
-                        .seeds("a:1")
-                        .labels(Map.of("zone", "a"))
-                        .keyFile(Path.of("key"))
-                        .fanOut(4)
-                        .disseminationMode(DisseminationMode.PULL)
-                        .disseminationInterval(Duration.ofSeconds(5))
-                        .packetBytes(600)
-                        .bytesPerSecond(20_000)
-                        .syncInterval(Duration.ofSeconds(6))
-                        .probeTimeout(Duration.ofSeconds(2))
-                        .probeInterval(Duration.ofSeconds(7))
-                        .lifelines(8)
-                        .suspicionMinimum(Duration.ofSeconds(40))
-                        .suspicionConfirmations(9)
-                        .frozenTimeout(Duration.ofSeconds(50))
-                        .flapLimit(10)
-                        .build()
-                        .settings();
+        NodeConfig config = GossipConfig.builder()
+                .cluster("shop")
+                .advertise("10.0.0.1", 2)
+                .bind("0.0.0.0", 1)
+                .seeds("a:1")
+                .labels(Map.of("zone", "a"))
+                .keyFile(Path.of("key"))
+                .fanOut(4)
+                .disseminationMode(DisseminationMode.PULL)
+                .disseminationInterval(Duration.ofSeconds(5))
+                .packetBytes(600)
+                .bytesPerSecond(20_000)
+                .syncInterval(Duration.ofSeconds(6))
+                .probeTimeout(Duration.ofSeconds(2))
+                .probeInterval(Duration.ofSeconds(7))
+                .lifelines(8)
+                .suspicionMinimum(Duration.ofSeconds(40))
+                .suspicionConfirmations(9)
+                .frozenTimeout(Duration.ofSeconds(50))
+                .flapLimit(10)
+                .build()
+                .settings();
 
         assertThat(config.cluster()).isEqualTo("shop");
         assertThat(config.bind()).isEqualTo(new BindConfig("0.0.0.0", 1, 1, "10.0.0.1", 2));

@@ -4,7 +4,6 @@ import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.SiteLink;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -88,10 +87,8 @@ public interface Catalog {
      */
     default List<CatalogEntry> inLane(String service, String lane) {
         ServiceName name = ServiceName.parse(service);
-        String plain =
-                name.site().isPresent() && name.site().equals(home()) ? name.service() : service;
-        return lanes().getOrDefault(lane, Map.of())
-                .getOrDefault(plain.toLowerCase(Locale.ROOT), List.of());
+        String plain = name.site().isPresent() && name.site().equals(home()) ? name.service() : service;
+        return lanes().getOrDefault(lane, Map.of()).getOrDefault(plain.toLowerCase(Locale.ROOT), List.of());
     }
 
     /**
@@ -114,17 +111,15 @@ public interface Catalog {
      * @param site the name of this site or of another one. For an unknown site, the result is 100
      */
     default int weightOf(String site) {
-        IntStream own =
-                sites().stream()
-                        .flatMap(it -> it.links().stream())
-                        .filter(it -> it.isReplying() && it.report().home().equals(site))
-                        .mapToInt(it -> it.report().homeWeight());
-        IntStream imported =
-                sites().stream()
-                        .filter(it -> it.name().equals(site))
-                        .flatMap(it -> it.services().stream())
-                        .flatMap(it -> all(it).stream())
-                        .mapToInt(CatalogEntry::siteWeight);
+        IntStream own = sites().stream()
+                .flatMap(it -> it.links().stream())
+                .filter(it -> it.isReplying() && it.report().home().equals(site))
+                .mapToInt(it -> it.report().homeWeight());
+        IntStream imported = sites().stream()
+                .filter(it -> it.name().equals(site))
+                .flatMap(it -> it.services().stream())
+                .flatMap(it -> all(it).stream())
+                .mapToInt(CatalogEntry::siteWeight);
         return IntStream.concat(own, imported).min().orElse(SiteLink.FULL_WEIGHT);
     }
 }

@@ -6,7 +6,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.SiteLink;
-
 import java.util.Objects;
 import java.util.Optional;
 

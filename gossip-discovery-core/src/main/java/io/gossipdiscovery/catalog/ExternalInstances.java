@@ -6,7 +6,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
-
 import java.util.List;
 import java.util.Optional;
 

@@ -4,7 +4,6 @@ import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Failover;
-
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

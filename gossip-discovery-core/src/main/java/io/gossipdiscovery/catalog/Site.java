@@ -3,7 +3,6 @@ package io.gossipdiscovery.catalog;
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.SiteLink;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -47,8 +46,7 @@ public record Site(String name, List<Link> links, List<String> services) {
      */
     public Site {
         if (links.isEmpty() || !links.stream().allMatch(it -> it.report.site().equals(name))) {
-            throw new IllegalArgumentException(
-                    "a site needs at least one link, and all must lead to it");
+            throw new IllegalArgumentException("a site needs at least one link, and all must lead to it");
         }
         links = List.copyOf(links);
         services = List.copyOf(services);
@@ -86,14 +84,10 @@ public record Site(String name, List<Link> links, List<String> services) {
      * LINKED} or {@code EXPORT_ONLY}. Nodes that are suspect or no longer running are not counted.
      */
     public int workingLinks() {
-        return (int)
-                replying().stream()
-                        .map(SiteLink::state)
-                        .filter(
-                                it ->
-                                        it == SiteLink.State.LINKED
-                                                || it == SiteLink.State.EXPORT_ONLY)
-                        .count();
+        return (int) replying().stream()
+                .map(SiteLink::state)
+                .filter(it -> it == SiteLink.State.LINKED || it == SiteLink.State.EXPORT_ONLY)
+                .count();
     }
 
     /**
@@ -113,8 +107,7 @@ public record Site(String name, List<Link> links, List<String> services) {
     }
 
     private Optional<SiteLink> best() {
-        return replying().stream()
-                .min(Comparator.comparing(SiteLink::state).thenComparing(SiteLink::since));
+        return replying().stream().min(Comparator.comparing(SiteLink::state).thenComparing(SiteLink::since));
     }
 
     private List<SiteLink> replying() {

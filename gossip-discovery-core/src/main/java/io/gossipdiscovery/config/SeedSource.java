@@ -2,7 +2,6 @@ package io.gossipdiscovery.config;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Address;
-
 import java.util.List;
 
 /**

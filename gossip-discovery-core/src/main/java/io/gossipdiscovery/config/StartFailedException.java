@@ -1,7 +1,6 @@
 package io.gossipdiscovery.config;
 
 import io.gossipdiscovery.annotation.UnstableApi;
-
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,6 @@ package io.gossipdiscovery.diagnostics;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Instance;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

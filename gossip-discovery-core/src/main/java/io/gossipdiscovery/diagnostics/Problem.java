@@ -2,14 +2,12 @@ package io.gossipdiscovery.diagnostics;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.ProblemKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A problem that an operator should know about. Immutable. The wording of the texts may change in
@@ -65,18 +63,8 @@ public record Problem(
     }
 
     /** Creates a problem without a time, services or affected applications. */
-    public Problem(
-            ProblemKind kind, String subject, boolean affectsCalls, String summary, String detail) {
-        this(
-                kind,
-                subject,
-                Severity.of(affectsCalls),
-                summary,
-                detail,
-                null,
-                "",
-                List.of(),
-                List.of());
+    public Problem(ProblemKind kind, String subject, boolean affectsCalls, String summary, String detail) {
+        this(kind, subject, Severity.of(affectsCalls), summary, detail, null, "", List.of(), List.of());
     }
 
     /** Returns whether the problem is {@linkplain Severity#CRITICAL critical}. */
@@ -86,14 +74,12 @@ public record Problem(
 
     /** Returns a copy that is about these services, and that began at this time if it is known. */
     public Problem about(List<String> services, @Nullable Instant since) {
-        return new Problem(
-                kind, subject, severity, summary, detail, since, before, services, affected);
+        return new Problem(kind, subject, severity, summary, detail, since, before, services, affected);
     }
 
     /** Returns a copy with another detail. */
     public Problem withDetail(String detail) {
-        return new Problem(
-                kind, subject, severity, summary, detail, since, before, services, affected);
+        return new Problem(kind, subject, severity, summary, detail, since, before, services, affected);
     }
 
     /** Returns the summary, the time, the earlier value and the detail as one line. */
@@ -105,9 +91,6 @@ public record Problem(
         if (!before.isEmpty()) {
             notes.add("before: " + before);
         }
-        return (summary.replaceFirst("\\.$", Matcher.quoteReplacement(notes.toString()))
-                        + " "
-                        + detail)
-                .strip();
+        return (summary.replaceFirst("\\.$", Matcher.quoteReplacement(notes.toString())) + " " + detail).strip();
     }
 }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.messaging;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.Objects;
 
 /**
@@ -27,8 +26,7 @@ public record EventsLost(NodeId publisher, long from, long to) {
     public EventsLost {
         Objects.requireNonNull(publisher, "publisher");
         if (from > to) {
-            throw new IllegalArgumentException(
-                    "from must not be greater than to, but they are " + from + " and " + to);
+            throw new IllegalArgumentException("from must not be greater than to, but they are " + from + " and " + to);
         }
     }
 

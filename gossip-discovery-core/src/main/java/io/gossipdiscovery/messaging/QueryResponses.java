@@ -2,7 +2,6 @@ package io.gossipdiscovery.messaging;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,11 +26,10 @@ public record QueryResponses(Map<NodeId, byte[]> responses, List<NodeId> missing
      */
     public QueryResponses {
         responses = Collections.unmodifiableMap(new LinkedHashMap<>(responses));
-        responses.forEach(
-                (member, payload) -> {
-                    Objects.requireNonNull(member, "a member in responses");
-                    Objects.requireNonNull(payload, "a payload in responses");
-                });
+        responses.forEach((member, payload) -> {
+            Objects.requireNonNull(member, "a member in responses");
+            Objects.requireNonNull(payload, "a payload in responses");
+        });
         missing = List.copyOf(missing);
     }
 }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.messaging;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.Objects;
 
 /**

@@ -1,15 +1,13 @@
 package io.gossipdiscovery.model;
 
 import io.gossipdiscovery.annotation.UnstableApi;
-
-import org.jspecify.annotations.Nullable;
-
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An IP address and a port, such as {@code 10.0.0.7:7946}. Create one with {@link #parse} or {@link
@@ -61,9 +59,7 @@ public record Address(long high, long low, int port) implements Comparable<Addre
         return switch (ip.length) {
             case 4 -> v4(bytes.getInt(), port);
             case 16 -> new Address(bytes.getLong(), bytes.getLong(), port);
-            default ->
-                    throw new IllegalArgumentException(
-                            "an IP address has 4 or 16 bytes, not " + ip.length);
+            default -> throw new IllegalArgumentException("an IP address has 4 or 16 bytes, not " + ip.length);
         };
     }
 
@@ -104,8 +100,7 @@ public record Address(long high, long low, int port) implements Comparable<Addre
     public static Address parse(String text) {
         int colon = text.lastIndexOf(':');
         if (colon <= 0 || text.indexOf(':') != colon && text.charAt(colon - 1) != ']') {
-            throw new IllegalArgumentException(
-                    "not an address of the form ip:port: '" + text + "'");
+            throw new IllegalArgumentException("not an address of the form ip:port: '" + text + "'");
         }
         try {
             return of(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.model;
 
 import io.gossipdiscovery.annotation.UnstableApi;
-
 import java.util.Comparator;
 import java.util.Objects;
 
@@ -16,16 +15,14 @@ import java.util.Objects;
  * @since 0.1.0
  */
 @UnstableApi
-public record ExternalInstance(
-        Instance instance, ExternalState state, long version, boolean isDeregistered) {
+public record ExternalInstance(Instance instance, ExternalState state, long version, boolean isDeregistered) {
     /**
      * Orders instance keys by service, site and id. {@link NodeMetadata#externalInstances} is
      * sorted in this order.
      */
-    public static final Comparator<Instance.Key> ORDER =
-            Comparator.comparing(Instance.Key::service)
-                    .thenComparing(key -> key.site().orElse(""))
-                    .thenComparing(Instance.Key::id);
+    public static final Comparator<Instance.Key> ORDER = Comparator.comparing(Instance.Key::service)
+            .thenComparing(key -> key.site().orElse(""))
+            .thenComparing(Instance.Key::id);
 
     /**
      * The maximum value of the version number {@link #version}. It is never reached in normal
@@ -42,8 +39,7 @@ public record ExternalInstance(
         Objects.requireNonNull(instance, "instance");
         Objects.requireNonNull(state, "state");
         if (version < 0 || version > MAX_VERSION) {
-            throw new IllegalArgumentException(
-                    "version must be 0 to " + MAX_VERSION + ", but is " + version);
+            throw new IllegalArgumentException("version must be 0 to " + MAX_VERSION + ", but is " + version);
         }
     }
 

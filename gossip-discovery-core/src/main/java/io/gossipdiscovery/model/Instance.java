@@ -4,9 +4,6 @@ import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.internal.common.UrlParts;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
@@ -15,6 +12,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An instance of a service. Immutable. Create one with {@link #of}. Each {@code with} method
@@ -37,7 +35,8 @@ public final class Instance {
     /**
      * Metadata key for the host of the actuator, which Spring Boot Admin prefers to {@link #host}.
      */
-    @UnstableApi public static final String MANAGEMENT_ADDRESS = "management.address";
+    @UnstableApi
+    public static final String MANAGEMENT_ADDRESS = "management.address";
 
     /**
      * The metadata key that controls whether other nodes may check this instance by connecting to
@@ -89,8 +88,7 @@ public final class Instance {
     }
 
     private static String checkHost(String service, String host) {
-        checkUrlPart(
-                "the host of " + service, Limits.checkName("the host", host), UrlParts::isHost);
+        checkUrlPart("the host of " + service, Limits.checkName("the host", host), UrlParts::isHost);
         return host;
     }
 
@@ -104,13 +102,12 @@ public final class Instance {
     private static SortedMap<String, String> checkMetadata(Map<String, String> entries) {
         SortedMap<String, String> metadata = Limits.checkMetadata("metadata", entries);
         for (Map.Entry<String, String> entry : metadata.entrySet()) {
-            Predicate<String> isValid =
-                    switch (entry.getKey()) {
-                        case "scheme", "management.scheme" -> UrlParts::isScheme;
-                        case "management.port" -> UrlParts::isPort;
-                        case MANAGEMENT_ADDRESS -> UrlParts::isHost;
-                        default -> any -> true;
-                    };
+            Predicate<String> isValid = switch (entry.getKey()) {
+                case "scheme", "management.scheme" -> UrlParts::isScheme;
+                case "management.port" -> UrlParts::isPort;
+                case MANAGEMENT_ADDRESS -> UrlParts::isHost;
+                default -> any -> true;
+            };
             checkUrlPart(entry.getKey(), entry.getValue(), isValid);
         }
         return metadata;
@@ -119,10 +116,7 @@ public final class Instance {
     private static void checkUrlPart(String what, String text, Predicate<String> isValid) {
         if (!isValid.test(text)) {
             throw new IllegalArgumentException(
-                    what
-                            + " is '"
-                            + TextSanitizer.of(text)
-                            + "', which callers cannot use in a URL");
+                    what + " is '" + TextSanitizer.of(text) + "', which callers cannot use in a URL");
         }
     }
 
@@ -280,8 +274,7 @@ public final class Instance {
      * keep them, use {@link #withMetadata(String, String)}.
      */
     public Instance withMetadata(Map<String, String> metadata) {
-        return new Instance(
-                service, id, host, port, secure, status, version, checkMetadata(metadata), remote);
+        return new Instance(service, id, host, port, secure, status, version, checkMetadata(metadata), remote);
     }
 
     /**
@@ -360,8 +353,7 @@ public final class Instance {
      *     {@link SiteLink#FULL_WEIGHT}
      */
     @UnstableApi
-    public record Remote(
-            String site, boolean isListed, boolean isFailover, int instancesBehind, int weight) {
+    public record Remote(String site, boolean isListed, boolean isFailover, int instancesBehind, int weight) {
         /**
          * Creates a {@code Remote} with the weight {@link SiteLink#FULL_WEIGHT}, which means that
          * the instance's site accepts its full share of failover calls.
@@ -380,8 +372,7 @@ public final class Instance {
             SiteLink.checkName(site);
             SiteLink.checkWeight(weight);
             if (instancesBehind < 0) {
-                throw new IllegalArgumentException(
-                        "instancesBehind is negative: " + instancesBehind);
+                throw new IllegalArgumentException("instancesBehind is negative: " + instancesBehind);
             }
         }
 

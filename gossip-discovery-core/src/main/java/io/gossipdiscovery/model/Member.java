@@ -1,7 +1,6 @@
 package io.gossipdiscovery.model;
 
 import io.gossipdiscovery.annotation.UnstableApi;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,8 +46,7 @@ public record Member(
      * Creates a member whose {@code isFlapping} and {@code isSilent} are false, and whose {@code
      * isUnresponsive} is true if the status is SUSPECT.
      */
-    public Member(
-            NodeId id, MemberStatus status, long incarnation, Optional<NodeMetadata> metadata) {
+    public Member(NodeId id, MemberStatus status, long incarnation, Optional<NodeMetadata> metadata) {
         this(id, status, incarnation, metadata, false, status == MemberStatus.SUSPECT, false);
     }
 
@@ -78,14 +76,7 @@ public record Member(
 
     /** Returns a copy with other metadata. */
     public Member withMetadata(NodeMetadata metadata) {
-        return new Member(
-                id,
-                status,
-                incarnation,
-                Optional.of(metadata),
-                isFlapping,
-                isUnresponsive,
-                isSilent);
+        return new Member(id, status, incarnation, Optional.of(metadata), isFlapping, isUnresponsive, isSilent);
     }
 
     /**

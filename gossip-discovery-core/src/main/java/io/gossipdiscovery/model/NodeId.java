@@ -1,11 +1,9 @@
 package io.gossipdiscovery.model;
 
 import io.gossipdiscovery.annotation.UnstableApi;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies one run of a node. A restarted node has a new id. Immutable.
@@ -31,8 +29,7 @@ public record NodeId(Address address, long generation) implements Comparable<Nod
     public NodeId {
         Objects.requireNonNull(address, "address");
         if (generation < 1 || generation > MAX_GENERATION) {
-            throw new IllegalArgumentException(
-                    "generation must be 1 to " + MAX_GENERATION + ", but is " + generation);
+            throw new IllegalArgumentException("generation must be 1 to " + MAX_GENERATION + ", but is " + generation);
         }
     }
 
@@ -54,9 +51,7 @@ public record NodeId(Address address, long generation) implements Comparable<Nod
     // Hand-written: a record's generated equals and hashCode are slow until JIT-compiled.
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof NodeId it
-                && generation == it.generation
-                && address.equals(it.address);
+        return other instanceof NodeId it && generation == it.generation && address.equals(it.address);
     }
 
     @Override

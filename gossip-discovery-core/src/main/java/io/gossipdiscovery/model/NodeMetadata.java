@@ -2,7 +2,6 @@ package io.gossipdiscovery.model;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.internal.common.Limits;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +57,9 @@ public record NodeMetadata(
         externalInstances = List.copyOf(externalInstances);
         Limits.check("a node", links.size(), "links", Limits.LINKS);
         links = List.copyOf(links);
-        problems = problems.stream().sorted(Comparator.comparing(NodeProblem::kind)).toList();
+        problems = problems.stream()
+                .sorted(Comparator.comparing(NodeProblem::kind))
+                .toList();
     }
 
     /** Creates the metadata of a node that has no problems. */

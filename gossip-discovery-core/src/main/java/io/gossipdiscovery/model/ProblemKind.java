@@ -103,14 +103,7 @@ public enum ProblemKind {
      */
     public boolean isMonitored() {
         return switch (this) {
-            case CALLS_FAIL,
-                    CLIENT_ERRORS,
-                    REDIRECTS,
-                    CALLS_SLOW,
-                    FALLBACK,
-                    LAST_RESORT,
-                    SITE_IMPAIRED ->
-                    true;
+            case CALLS_FAIL, CLIENT_ERRORS, REDIRECTS, CALLS_SLOW, FALLBACK, LAST_RESORT, SITE_IMPAIRED -> true;
             default -> isAnnounced();
         };
     }
@@ -121,8 +114,7 @@ public enum ProblemKind {
      */
     public boolean isAboutCalls() {
         return switch (this) {
-            case CALLER_FAILS, CALLS_FAIL, INSTANCES_FAIL, CLIENT_ERRORS, REDIRECTS, CALLS_SLOW ->
-                    true;
+            case CALLER_FAILS, CALLS_FAIL, INSTANCES_FAIL, CLIENT_ERRORS, REDIRECTS, CALLS_SLOW -> true;
             default -> false;
         };
     }

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.model;
 
 import io.gossipdiscovery.annotation.UnstableApi;
-
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -33,9 +32,7 @@ public record ServiceLane(String service, String lane) {
     /** Reads the result of {@link #toString}. Returns empty for the name of a shared service. */
     public static Optional<ServiceLane> parse(String name) {
         int at = name.indexOf(SEPARATOR);
-        return at < 0
-                ? Optional.empty()
-                : Optional.of(new ServiceLane(name.substring(0, at), name.substring(at + 1)));
+        return at < 0 ? Optional.empty() : Optional.of(new ServiceLane(name.substring(0, at), name.substring(at + 1)));
     }
 
     /** Returns a name for display, such as {@code orders@pr-42}. No lookup finds that name. */

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.model;
 
 import io.gossipdiscovery.annotation.UnstableApi;
-
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,8 +35,7 @@ public record ServiceName(String service, Optional<String> site) {
      */
     public static ServiceName parse(String name) {
         int at = name.lastIndexOf(SEPARATOR);
-        String site =
-                at < 1 ? "" : name.substring(at + SEPARATOR.length()).toLowerCase(Locale.ROOT);
+        String site = at < 1 ? "" : name.substring(at + SEPARATOR.length()).toLowerCase(Locale.ROOT);
         return !site.isEmpty() && SiteLink.isName(site)
                 ? new ServiceName(name.substring(0, at), Optional.of(site))
                 : new ServiceName(name, Optional.empty());

@@ -3,7 +3,6 @@ package io.gossipdiscovery.model;
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.common.TextSanitizer;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -90,11 +89,8 @@ public record SiteLink(
         }
         Objects.requireNonNull(state, "state");
         checkWeight(homeWeight);
-        if (since.isBefore(Instant.EPOCH)
-                || since.isAfter(LATEST)
-                || roundTrip.compareTo(MAX_ROUND_TRIP) > 0) {
-            throw new IllegalArgumentException(
-                    "the time or the round trip of a link is out of range");
+        if (since.isBefore(Instant.EPOCH) || since.isAfter(LATEST) || roundTrip.compareTo(MAX_ROUND_TRIP) > 0) {
+            throw new IllegalArgumentException("the time or the round trip of a link is out of range");
         }
         problem = TextSanitizer.escape(problem);
         if (problem.codePointCount(0, problem.length()) > MAX_PROBLEM_CHARS) {
@@ -108,20 +104,13 @@ public record SiteLink(
      * accepts its full share of failover calls.
      */
     public SiteLink(
-            String home,
-            String site,
-            int order,
-            State state,
-            Instant since,
-            Duration roundTrip,
-            String problem) {
+            String home, String site, int order, State state, Instant since, Duration roundTrip, String problem) {
         this(home, site, order, state, since, roundTrip, problem, FULL_WEIGHT);
     }
 
     static void checkWeight(int weight) {
         if (weight < 0 || weight > FULL_WEIGHT) {
-            throw new IllegalArgumentException(
-                    "the weight of a site is not a percentage: " + weight);
+            throw new IllegalArgumentException("the weight of a site is not a percentage: " + weight);
         }
     }
 
@@ -135,8 +124,7 @@ public record SiteLink(
 
     static void checkName(String site) {
         if (!isName(site)) {
-            throw new IllegalArgumentException(
-                    "'" + TextSanitizer.of(site) + "' is not a valid name for a site");
+            throw new IllegalArgumentException("'" + TextSanitizer.of(site) + "' is not a valid name for a site");
         }
     }
 }

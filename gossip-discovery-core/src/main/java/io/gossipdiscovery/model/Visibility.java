@@ -18,8 +18,7 @@ public record Visibility(int seen, int members) {
      */
     public Visibility {
         if (seen < 0 || members < 0) {
-            throw new IllegalArgumentException(
-                    "a number of nodes is negative: " + seen + " of " + members);
+            throw new IllegalArgumentException("a number of nodes is negative: " + seen + " of " + members);
         }
     }
 

@@ -2,7 +2,6 @@ package io.gossipdiscovery.routing;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.SiteLink;
-
 import java.util.Objects;
 
 /**
@@ -60,8 +59,7 @@ public record Candidate<T>(
      * HTTP client's own representation of the instance.
      */
     public <U> Candidate<U> withInstance(U instance) {
-        return new Candidate<>(
-                instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
+        return new Candidate<>(instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
     }
 
     /**
@@ -69,14 +67,12 @@ public record Candidate<T>(
      * get calls first.
      */
     public Candidate<T> withPriority(Priority priority, int rank) {
-        return new Candidate<>(
-                instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
+        return new Candidate<>(instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
     }
 
     /** Returns a copy that belongs to the named site. An empty name stands for the local site. */
     public Candidate<T> withSite(String site) {
-        return new Candidate<>(
-                instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
+        return new Candidate<>(instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
     }
 
     /**
@@ -84,8 +80,7 @@ public record Candidate<T>(
      * 50, the site accepts half of the calls that it would normally get.
      */
     public Candidate<T> withSiteWeight(int siteWeight) {
-        return new Candidate<>(
-                instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
+        return new Candidate<>(instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
     }
 
     /**
@@ -93,19 +88,16 @@ public record Candidate<T>(
      * the load balancer discards the instance's call statistics.
      */
     public Candidate<T> withProcess(Object process) {
-        return new Candidate<>(
-                instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
+        return new Candidate<>(instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
     }
 
     /** Returns a copy with the given API version. */
     public Candidate<T> withApiVersion(String apiVersion) {
-        return new Candidate<>(
-                instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
+        return new Candidate<>(instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
     }
 
     /** Returns a copy that is marked as being inside or outside the caller's preferred zone. */
     public Candidate<T> withInZone(boolean isInZone) {
-        return new Candidate<>(
-                instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
+        return new Candidate<>(instance, priority, rank, site, siteWeight, process, apiVersion, isInZone);
     }
 }

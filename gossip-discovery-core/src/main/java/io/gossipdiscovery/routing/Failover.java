@@ -1,7 +1,6 @@
 package io.gossipdiscovery.routing;
 
 import io.gossipdiscovery.annotation.UnstableApi;
-
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -32,11 +31,7 @@ public record Failover(int here, Map<String, Double> shares) {
             return "none here, all calls go to " + String.join(" and ", shares.keySet());
         }
         return shares.entrySet().stream()
-                .map(
-                        it ->
-                                Math.max(1, Math.round(100 * it.getValue()))
-                                        + " % of calls go to "
-                                        + it.getKey())
+                .map(it -> Math.max(1, Math.round(100 * it.getValue())) + " % of calls go to " + it.getKey())
                 .collect(Collectors.joining(", ", here + " here, but ", ""));
     }
 }

@@ -6,14 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 class MessagingValuesTest {
     private static final NodeId ONE = new NodeId(Address.parse("10.0.0.1:7946"), 1);
@@ -29,8 +27,7 @@ class MessagingValuesTest {
                 .isThrownBy(() -> new EventsLost(null, 1, 1))
                 .withMessage("publisher");
         assertThatNullPointerException()
-                .isThrownBy(
-                        () -> new QueryResponses(Collections.singletonMap(ONE, null), List.of()))
+                .isThrownBy(() -> new QueryResponses(Collections.singletonMap(ONE, null), List.of()))
                 .withMessage("a payload in responses");
     }
 

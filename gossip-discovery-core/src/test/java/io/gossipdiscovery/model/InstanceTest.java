@@ -3,11 +3,10 @@ package io.gossipdiscovery.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import org.junit.jupiter.api.Test;
-
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 class InstanceTest {
     private final Instance instance = Instance.of("orders", "orders-1", "10.0.0.1", 8080);
@@ -22,10 +21,8 @@ class InstanceTest {
 
     @Test
     void theKeyIsServiceAndIdAndIgnoresCase() {
-        assertThat(Instance.of("ORDERS", "orders-1", "10.0.0.2", 1).key())
-                .isEqualTo(instance.key());
-        assertThat(Instance.of("orders", "orders-2", "10.0.0.1", 8080).key())
-                .isNotEqualTo(instance.key());
+        assertThat(Instance.of("ORDERS", "orders-1", "10.0.0.2", 1).key()).isEqualTo(instance.key());
+        assertThat(Instance.of("orders", "orders-2", "10.0.0.1", 8080).key()).isNotEqualTo(instance.key());
     }
 
     @Test
@@ -64,8 +61,7 @@ class InstanceTest {
         NodeMetadata offer = NodeMetadata.first(Map.of(NodeMetadata.ZONE, "a"));
         assertThat(offer.version()).isEqualTo(1);
         assertThat(offer.next(Collections.singletonList(instance)).version()).isEqualTo(2);
-        assertThat(offer.next(Collections.singletonList(instance)).labels())
-                .containsEntry(NodeMetadata.ZONE, "a");
+        assertThat(offer.next(Collections.singletonList(instance)).labels()).containsEntry(NodeMetadata.ZONE, "a");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> offer.next(Collections.nCopies(257, instance)))
                 .withMessageContaining("256");
@@ -87,10 +83,8 @@ class InstanceTest {
 
         Instance after = before.withMetadata("track", "canary").withMetadata("team", "sales");
 
-        assertThat(after.metadata())
-                .isEqualTo(Map.of("zone", "a", "track", "canary", "team", "sales"));
+        assertThat(after.metadata()).isEqualTo(Map.of("zone", "a", "track", "canary", "team", "sales"));
         assertThat(before.metadata()).isEqualTo(Map.of("zone", "a", "track", "stable"));
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> before.withMetadata("large", "x".repeat(100_000)));
+        assertThatIllegalArgumentException().isThrownBy(() -> before.withMetadata("large", "x".repeat(100_000)));
     }
 }

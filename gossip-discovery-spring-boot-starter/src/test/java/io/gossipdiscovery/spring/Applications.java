@@ -1,7 +1,9 @@
 package io.gossipdiscovery.spring;
 
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.UUID;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
@@ -13,10 +15,6 @@ import org.springframework.core.env.Environment;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
-
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.UUID;
 
 /**
  * Starts applications on loopback, on random ports and in a cluster of their own. The first one is
@@ -33,8 +31,7 @@ public final class Applications implements AutoCloseable {
     }
 
     /** Starts an application from the given configuration classes. */
-    public ConfigurableApplicationContext start(
-            String name, Class<?>[] sources, String... properties) {
+    public ConfigurableApplicationContext start(String name, Class<?>[] sources, String... properties) {
         CommandLine arguments = new CommandLine("spring.application.name=" + name);
         arguments.and(defaults()).and(properties);
         SpringApplication application = new SpringApplication(sources);
@@ -42,12 +39,8 @@ public final class Applications implements AutoCloseable {
         ConfigurableApplicationContext context = application.run(arguments.toArray());
         running.push(context);
         context.getBeanProvider(NodeLifecycle.class)
-                .ifAvailable(
-                        node ->
-                                seed =
-                                        seed.isEmpty()
-                                                ? node.discovery().self().address().toString()
-                                                : seed);
+                .ifAvailable(node -> seed =
+                        seed.isEmpty() ? node.discovery().self().address().toString() : seed);
         return context;
     }
 

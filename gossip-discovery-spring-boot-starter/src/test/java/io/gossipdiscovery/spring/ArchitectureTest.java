@@ -5,7 +5,6 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -15,15 +14,13 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
-
+import java.util.List;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.context.annotation.Bean;
-
-import java.util.List;
-import java.util.concurrent.Executor;
 
 /** Keeps the rules for the packages of the starter. */
 class ArchitectureTest {
@@ -33,22 +30,20 @@ class ArchitectureTest {
      * A package may use only packages further down. Packages in one line do not use each other. A
      * package of the API and the internal one of the same name count as one.
      */
-    private static final List<List<String>> LAYERS =
-            List.of(
-                    List.of("autoconfigure"),
-                    List.of("actuator"),
-                    List.of("loadbalancer", "monitoring", "registration"),
-                    List.of("configserver", "lane"),
-                    List.of("discovery", "events"),
-                    List.of("node"),
-                    List.of("network"),
-                    List.of("properties"),
-                    List.of("spi"));
+    private static final List<List<String>> LAYERS = List.of(
+            List.of("autoconfigure"),
+            List.of("actuator"),
+            List.of("loadbalancer", "monitoring", "registration"),
+            List.of("configserver", "lane"),
+            List.of("discovery", "events"),
+            List.of("node"),
+            List.of("network"),
+            List.of("properties"),
+            List.of("spi"));
 
-    private static final JavaClasses CLASSES =
-            new ClassFileImporter()
-                    .withImportOption(new DoNotIncludeTests())
-                    .importPackages("io.gossipdiscovery.spring");
+    private static final JavaClasses CLASSES = new ClassFileImporter()
+            .withImportOption(new DoNotIncludeTests())
+            .importPackages("io.gossipdiscovery.spring");
 
     @Test
     void dependenciesRunDownwards() {
@@ -61,11 +56,10 @@ class ArchitectureTest {
                         .resideInAPackage(ROOT + "." + name)
                         .should()
                         .dependOnClassesThat()
-                        .resideInAnyPackage(
-                                upToHere.stream()
-                                        .filter(other -> !other.equals(name))
-                                        .map(other -> ROOT + "." + other)
-                                        .toArray(String[]::new))
+                        .resideInAnyPackage(upToHere.stream()
+                                .filter(other -> !other.equals(name))
+                                .map(other -> ROOT + "." + other)
+                                .toArray(String[]::new))
                         .check(CLASSES);
             }
         }
@@ -73,14 +67,10 @@ class ArchitectureTest {
 
     @Test
     void eachPackageHasALayer() {
-        assertThat(
-                        CLASSES.stream()
-                                .map(
-                                        type ->
-                                                type.getPackageName()
-                                                        .replace(".internal", "")
-                                                        .replace(ROOT, ""))
-                                .distinct())
+        assertThat(CLASSES.stream()
+                        .map(type ->
+                                type.getPackageName().replace(".internal", "").replace(ROOT, ""))
+                        .distinct())
                 .containsExactlyInAnyOrderElementsOf(
                         LAYERS.stream().flatMap(List::stream).toList());
     }
@@ -93,8 +83,7 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
-                        "org.springframework.boot.autoconfigure..",
-                        "org.springframework.context.annotation")
+                        "org.springframework.boot.autoconfigure..", "org.springframework.context.annotation")
                 .check(CLASSES);
     }
 
@@ -115,20 +104,21 @@ class ArchitectureTest {
 
     @Test
     void everyAutoConfigurationIsListed() {
-        assertThat(
-                        ImportCandidates.load(
-                                AutoConfiguration.class, ArchitectureTest.class.getClassLoader()))
+        assertThat(ImportCandidates.load(AutoConfiguration.class, ArchitectureTest.class.getClassLoader()))
                 .filteredOn(name -> name.startsWith(ROOT))
-                .containsExactlyInAnyOrderElementsOf(
-                        CLASSES.stream()
-                                .filter(type -> type.isAnnotatedWith(AutoConfiguration.class))
-                                .map(JavaClass::getName)
-                                .toList());
+                .containsExactlyInAnyOrderElementsOf(CLASSES.stream()
+                        .filter(type -> type.isAnnotatedWith(AutoConfiguration.class))
+                        .map(JavaClass::getName)
+                        .toList());
     }
 
     @Test
     void theStarterDoesNotUseNetty() {
-        noClasses().should().dependOnClassesThat().resideInAPackage("io.netty..").check(CLASSES);
+        noClasses()
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.netty..")
+                .check(CLASSES);
     }
 
     /** Several applications in one JVM would share a static variable. */
@@ -142,8 +132,7 @@ class ArchitectureTest {
     void nobodyUsesTheTimeoutThreadOfTheJdkOrSleeps() {
         noClasses()
                 .should()
-                .callMethodWhere(
-                        target(nameMatching("completeOnTimeout|orTimeout|delayedExecutor|sleep")))
+                .callMethodWhere(target(nameMatching("completeOnTimeout|orTimeout|delayedExecutor|sleep")))
                 .check(CLASSES);
     }
 
@@ -152,16 +141,11 @@ class ArchitectureTest {
     void nothingRunsInTheCommonPool() {
         noClasses()
                 .should()
-                .callMethodWhere(
-                        DescribedPredicate.<JavaMethodCall>describe(
-                                "an asynchronous method without an executor",
-                                call ->
-                                        call.getName().endsWith("Async")
-                                                && call.getTarget().getRawParameterTypes().stream()
-                                                        .noneMatch(
-                                                                type ->
-                                                                        type.isEquivalentTo(
-                                                                                Executor.class))))
+                .callMethodWhere(DescribedPredicate.<JavaMethodCall>describe(
+                        "an asynchronous method without an executor",
+                        call -> call.getName().endsWith("Async")
+                                && call.getTarget().getRawParameterTypes().stream()
+                                        .noneMatch(type -> type.isEquivalentTo(Executor.class))))
                 .orShould()
                 .callMethodWhere(target(nameMatching("commonPool|parallel|parallelStream")))
                 .check(CLASSES);

@@ -2,14 +2,13 @@ package io.gossipdiscovery.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keeps the boundary between the starter and its extensions, by reading their sources. */
 class ExtensionsTest {
@@ -25,21 +24,14 @@ class ExtensionsTest {
         try (Stream<Path> files = Files.walk(directory.resolve("src/main/java"))) {
             assertThat(files.filter(Files::isRegularFile))
                     .isNotEmpty()
-                    .allSatisfy(
-                            file ->
-                                    assertThat(file)
-                                            .content(StandardCharsets.UTF_8)
-                                            .doesNotContain(
-                                                    "io.gossipdiscovery.spring.internal",
-                                                    "io.netty"));
+                    .allSatisfy(file -> assertThat(file)
+                            .content(StandardCharsets.UTF_8)
+                            .doesNotContain("io.gossipdiscovery.spring.internal", "io.netty"));
         }
-        assertThat(STARTER.resolve("pom.xml"))
-                .content()
-                .doesNotContain("gossip-discovery-" + module);
+        assertThat(STARTER.resolve("pom.xml")).content().doesNotContain("gossip-discovery-" + module);
         // Otherwise, an application on Spring Boot 3 would get the starter for Spring Boot 4.
         assertThat(directory.resolve("pom.xml"))
                 .content()
-                .containsPattern(
-                        "gossip-discovery-spring-boot-starter</artifactId>\\s*<optional>true");
+                .containsPattern("gossip-discovery-spring-boot-starter</artifactId>\\s*<optional>true");
     }
 }

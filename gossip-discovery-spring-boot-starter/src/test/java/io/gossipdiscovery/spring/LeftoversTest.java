@@ -5,17 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.spring.node.GossipNode;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.boot.SpringApplication;
-
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.SpringApplication;
 
 /** An application that has ended leaves nothing behind. */
 @Tag("slow")
@@ -39,16 +37,14 @@ class LeftoversTest {
         AtomicReference<GossipNode> seen = new AtomicReference<>();
         SpringApplication application = new SpringApplication(Applications.WebApplication.class);
         application.setRegisterShutdownHook(false);
-        application.addInitializers(
-                context -> context.getBeanFactory().addBeanPostProcessor(new Witness(seen)));
+        application.addInitializers(context -> context.getBeanFactory().addBeanPostProcessor(new Witness(seen)));
         try (Applications applications = new Applications();
                 ServerSocket taken = new ServerSocket(0)) {
-            CommandLine arguments =
-                    new CommandLine(applications.defaults())
-                            .and(
-                                    "spring.application.name=shop",
-                                    "logging.level.root=off",
-                                    "server.port=" + taken.getLocalPort());
+            CommandLine arguments = new CommandLine(applications.defaults())
+                    .and(
+                            "spring.application.name=shop",
+                            "logging.level.root=off",
+                            "server.port=" + taken.getLocalPort());
 
             assertThatThrownBy(() -> application.run(arguments.toArray()));
         }

@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-
 import java.time.Duration;
 
 /** Creates lifecycles whose nodes use the real network and have the shortest join timeout. */

@@ -3,14 +3,12 @@ package io.gossipdiscovery.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
-
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks what {@code testing/platform-tests} cannot see when it runs the files in {@code

@@ -3,13 +3,11 @@ package io.gossipdiscovery.spring;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
-
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.cloud.commons.util.InetUtilsProperties;
-
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /** Binds properties like Spring Boot. */
 public final class Settings {
@@ -25,9 +23,7 @@ public final class Settings {
         Map<String, String> map = new LinkedHashMap<>();
         for (String pair : pairs) {
             int equals = pair.indexOf('=');
-            map.put(
-                    GossipDiscoveryProperties.PREFIX + "." + pair.substring(0, equals),
-                    pair.substring(equals + 1));
+            map.put(GossipDiscoveryProperties.PREFIX + "." + pair.substring(0, equals), pair.substring(equals + 1));
         }
         return new Binder(new MapConfigurationPropertySource(map))
                 .bindOrCreate(GossipDiscoveryProperties.PREFIX, GossipDiscoveryProperties.class);

@@ -7,7 +7,10 @@ import io.gossipdiscovery.spring.events.GossipEvents;
 import io.gossipdiscovery.spring.events.QueryHandler;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,11 +22,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
-
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /** What works with other registries, and what people therefore expect. */
 @Tag("slow")
@@ -46,15 +44,13 @@ class SpringHabitsTest {
                         variables,
                         new SystemEnvironmentPropertySource(
                                 variables, Map.of("GOSSIP_DISCOVERY_METADATA_API_VERSION", "2")));
-        CommandLine arguments =
-                new CommandLine("spring.application.name=shop")
-                        .and(applications.defaults())
-                        .and("management.endpoints.web.path-mapping.health=/status");
+        CommandLine arguments = new CommandLine("spring.application.name=shop")
+                .and(applications.defaults())
+                .and("management.endpoints.web.path-mapping.health=/status");
 
-        try (ConfigurableApplicationContext shop =
-                new SpringApplicationBuilder(Applications.WebApplication.class)
-                        .environment(environment)
-                        .run(arguments.toArray())) {
+        try (ConfigurableApplicationContext shop = new SpringApplicationBuilder(Applications.WebApplication.class)
+                .environment(environment)
+                .run(arguments.toArray())) {
             assertThat(shop.getBean(GossipRegistration.class).getMetadata())
                     .containsEntry("API_VERSION", "2")
                     .containsEntry("health.path", "status");
@@ -63,21 +59,19 @@ class SpringHabitsTest {
 
     @Test
     void eventsStayInTheApplicationWhileDiscoveryIsOff() {
-        ConfigurableApplicationContext shop =
-                applications.start(
-                        "shop",
-                        new Class<?>[] {Applications.WebApplication.class, Listener.class},
-                        "gossip.discovery.enabled=false");
+        ConfigurableApplicationContext shop = applications.start(
+                "shop",
+                new Class<?>[] {Applications.WebApplication.class, Listener.class},
+                "gossip.discovery.enabled=false");
         GossipEvents events = shop.getBean(GossipEvents.class);
 
         events.publish(new Price(3));
 
         assertThat(shop.getBean(Listener.class).received).containsExactly(new Price(3));
-        assertThat(
-                        events.query(new Price(4), Integer.class, Duration.ofSeconds(1))
-                                .join()
-                                .responses()
-                                .values())
+        assertThat(events.query(new Price(4), Integer.class, Duration.ofSeconds(1))
+                        .join()
+                        .responses()
+                        .values())
                 .containsExactly(8);
     }
 
@@ -89,8 +83,7 @@ class SpringHabitsTest {
         int port = Applications.port(shop);
 
         for (int i = 0; i < 20; i++) {
-            var reports =
-                    new GossipRegistration(Instance.of("reports", "r" + i, "127.0.0.1", port));
+            var reports = new GossipRegistration(Instance.of("reports", "r" + i, "127.0.0.1", port));
             registry.register(reports);
             assertThat(client.getInstances("reports")).hasSize(1);
             assertThat(Applications.call(shop, "reports")).isEqualTo(port);

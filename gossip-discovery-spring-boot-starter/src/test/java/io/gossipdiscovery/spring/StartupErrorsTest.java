@@ -2,6 +2,9 @@ package io.gossipdiscovery.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -10,10 +13,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 
 /** Texts that users read if their application does not start. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -46,17 +45,12 @@ class StartupErrorsTest {
                 "service-name=bad_name|service-name is 'bad_name'|letters, digits",
                 "registration.health-group=nonsense|registration.health-group is 'nonsense'|group.nonsense.include"
             })
-    void anInvalidPropertyIsNamedWithItsFix(
-            String setting, String problem, String fix, CapturedOutput output) {
+    void anInvalidPropertyIsNamedWithItsFix(String setting, String problem, String fix, CapturedOutput output) {
         startFails("gossip.discovery." + setting);
 
         assertThat(output)
                 .containsSubsequence(
-                        "APPLICATION FAILED TO START",
-                        "Description:",
-                        "gossip.discovery." + problem,
-                        "Action:",
-                        fix);
+                        "APPLICATION FAILED TO START", "Description:", "gossip.discovery." + problem, "Action:", fix);
     }
 
     @Test
@@ -95,8 +89,7 @@ class StartupErrorsTest {
     /** No machine has the address 192.0.2.77, because it is reserved for documentation. */
     @Test
     void anAddressOfAnotherMachineIsNamed(CapturedOutput output) {
-        startFails(
-                "gossip.discovery.bind.address=192.0.2.77", "gossip.discovery.security.mode=none");
+        startFails("gossip.discovery.bind.address=192.0.2.77", "gossip.discovery.security.mode=none");
 
         assertThat(output)
                 .containsSubsequence(
@@ -105,16 +98,15 @@ class StartupErrorsTest {
     }
 
     private static void startFails(String... settings) {
-        CommandLine arguments =
-                new CommandLine(
-                        "spring.application.name=shop",
-                        "server.port=0",
-                        "gossip.discovery.bind.port=0",
-                        "gossip.discovery.seeds=",
-                        "eureka.client.enabled=false",
-                        "gossip.discovery.enabled=true",
-                        "spring.main.banner-mode=off",
-                        "logging.level.root=error");
+        CommandLine arguments = new CommandLine(
+                "spring.application.name=shop",
+                "server.port=0",
+                "gossip.discovery.bind.port=0",
+                "gossip.discovery.seeds=",
+                "eureka.client.enabled=false",
+                "gossip.discovery.enabled=true",
+                "spring.main.banner-mode=off",
+                "logging.level.root=error");
         SpringApplication application = new SpringApplication(Applications.WebApplication.class);
         application.setRegisterShutdownHook(false);
         try {

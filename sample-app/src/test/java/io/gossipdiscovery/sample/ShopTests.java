@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.spring.test.FakeInstance;
 import io.gossipdiscovery.spring.test.GossipTest;
 import io.gossipdiscovery.test.GossipTestCluster;
-
+import java.net.URI;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.context.ActiveProfiles;
-
-import java.net.URI;
 
 /** Runs {@code shop} in a cluster in memory, whose two other nodes register {@code orders}. */
 @SpringBootTest
@@ -20,8 +18,11 @@ import java.net.URI;
 @FakeInstance(service = "orders", port = 8081) // on node 0
 @FakeInstance(service = "orders", port = 8082) // on node 1
 class ShopTests {
-    @Autowired ShopController shop;
-    @Autowired GossipTestCluster cluster;
+    @Autowired
+    ShopController shop;
+
+    @Autowired
+    GossipTestCluster cluster;
 
     @Test
     void listsAllInstancesOfOrders() {

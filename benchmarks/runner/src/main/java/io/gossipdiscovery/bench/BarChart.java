@@ -1,5 +1,18 @@
 package io.gossipdiscovery.bench;
 
+import java.awt.Color;
+import java.awt.Dimension;
+import java.awt.Font;
+import java.awt.geom.Rectangle2D;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
 import org.apache.batik.svggen.SVGGraphics2D;
 import org.jfree.chart.ChartFactory;
 import org.jfree.chart.JFreeChart;
@@ -16,21 +29,6 @@ import org.jfree.chart.ui.HorizontalAlignment;
 import org.jfree.chart.ui.TextAnchor;
 import org.jfree.data.category.CategoryDataset;
 import org.jfree.data.general.DatasetUtils;
-
-import java.awt.Color;
-import java.awt.Dimension;
-import java.awt.Font;
-import java.awt.geom.Rectangle2D;
-import java.io.IOException;
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Locale;
-
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
 
 /** Draws percentages as horizontal bars, in a light and a dark file. */
 public record BarChart(String title, int panelWidth, List<Panel> panels) {
@@ -64,18 +62,14 @@ public record BarChart(String title, int panelWidth, List<Panel> panels) {
     }
 
     /** Writes {@code NAME-light.svg} and {@code NAME-dark.svg}. */
-    public void write(Path directory, String name)
-            throws IOException, ParserConfigurationException {
+    public void write(Path directory, String name) throws IOException, ParserConfigurationException {
         CategoryDataset first = panels.get(0).percentages;
-        int height =
-                TITLE_AND_LEGEND_HEIGHT + BAR_HEIGHT * first.getRowCount() * first.getColumnCount();
+        int height = TITLE_AND_LEGEND_HEIGHT + BAR_HEIGHT * first.getRowCount() * first.getColumnCount();
         for (Theme theme : Theme.values()) {
-            SVGGraphics2D svg =
-                    new SVGGraphics2D(
-                            DocumentBuilderFactory.newInstance()
-                                    .newDocumentBuilder()
-                                    .getDOMImplementation()
-                                    .createDocument(SVGGraphics2D.SVG_NAMESPACE_URI, "svg", null));
+            SVGGraphics2D svg = new SVGGraphics2D(DocumentBuilderFactory.newInstance()
+                    .newDocumentBuilder()
+                    .getDOMImplementation()
+                    .createDocument(SVGGraphics2D.SVG_NAMESPACE_URI, "svg", null));
             int left = 0;
             for (Panel panel : panels) {
                 chart(panel, theme).draw(svg, new Rectangle2D.Double(left, 0, panelWidth, height));
@@ -88,23 +82,12 @@ public record BarChart(String title, int panelWidth, List<Panel> panels) {
     }
 
     private JFreeChart chart(Panel panel, Theme theme) {
-        double longest =
-                panels.stream()
-                        .mapToDouble(
-                                it ->
-                                        DatasetUtils.findMaximumRangeValue(it.percentages)
-                                                .doubleValue())
-                        .reduce(1, Math::max);
-        JFreeChart chart =
-                ChartFactory.createBarChart(
-                        null,
-                        null,
-                        null,
-                        panel.percentages,
-                        PlotOrientation.HORIZONTAL,
-                        true,
-                        false,
-                        false);
+        double longest = panels.stream()
+                .mapToDouble(
+                        it -> DatasetUtils.findMaximumRangeValue(it.percentages).doubleValue())
+                .reduce(1, Math::max);
+        JFreeChart chart = ChartFactory.createBarChart(
+                null, null, null, panel.percentages, PlotOrientation.HORIZONTAL, true, false, false);
         chart.setTitle(title(title, Font.BOLD, theme));
         chart.addSubtitle(title(panel.subtitle, Font.PLAIN, theme));
         chart.setBackgroundPaint(NOTHING);
@@ -151,18 +134,15 @@ public record BarChart(String title, int panelWidth, List<Panel> panels) {
                 new ItemLabelPosition(ItemLabelAnchor.OUTSIDE3, TextAnchor.CENTER_LEFT));
         bars.setDefaultItemLabelFont(FONT.deriveFont(12f));
         bars.setDefaultItemLabelPaint(theme.text);
-        bars.setDefaultItemLabelGenerator(
-                new StandardCategoryItemLabelGenerator() {
-                    @Override
-                    public String generateLabel(CategoryDataset data, int series, int column) {
-                        return new BigDecimal(
-                                                data.getValue(series, column).doubleValue(),
-                                                new MathContext(2))
-                                        .stripTrailingZeros()
-                                        .toPlainString()
-                                + " %";
-                    }
-                });
+        bars.setDefaultItemLabelGenerator(new StandardCategoryItemLabelGenerator() {
+            @Override
+            public String generateLabel(CategoryDataset data, int series, int column) {
+                return new BigDecimal(data.getValue(series, column).doubleValue(), new MathContext(2))
+                                .stripTrailingZeros()
+                                .toPlainString()
+                        + " %";
+            }
+        });
         return bars;
     }
 }

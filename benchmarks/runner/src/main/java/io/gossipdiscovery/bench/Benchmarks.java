@@ -19,7 +19,6 @@ import io.gossipdiscovery.bench.cluster.SilentHost;
 import io.gossipdiscovery.bench.outlier.FaultyInstance;
 import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Row;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,9 +42,7 @@ public final class Benchmarks {
         all.put("freeze", List.of(new FrozenNode(32)));
         all.put("leave", List.of(new LeavingNode(100)));
         all.put("metadata", List.of(new MetadataChange(100)));
-        all.put(
-                "loss",
-                List.of(new PacketLoss(32, 20), new PacketLoss(32, 30), new PacketLoss(32, 40)));
+        all.put("loss", List.of(new PacketLoss(32, 20), new PacketLoss(32, 30), new PacketLoss(32, 40)));
         all.put("partition", List.of(new Partition(32)));
         all.put("idle", List.of(new IdleTraffic(10), new IdleTraffic(32), new IdleTraffic(100)));
         all.put("1000-nodes", List.of(new LargeCluster(1_000)));
@@ -63,12 +60,7 @@ public final class Benchmarks {
 
     private static List<Benchmark> comparison(Discovery discovery) {
         if (!discovery.isInstalled()) {
-            return List.of(
-                    () ->
-                            List.of(
-                                    Row.of(
-                                            discovery.name(),
-                                            "skipped: its program is not on the PATH")));
+            return List.of(() -> List.of(Row.of(discovery.name(), "skipped: its program is not on the PATH")));
         }
         return List.of(new FailedCalls(discovery), new RollingRestart(discovery));
     }
@@ -90,11 +82,8 @@ public final class Benchmarks {
     /** The argument is "page", "all", or names separated by commas. */
     public static void main(String[] args) throws Exception {
         if (Set.of("page", "page-registries").contains(args[0])) {
-            Page page =
-                    new Page(
-                            Path.of(System.getProperty("bench.directory"))
-                                    .resolve("..")
-                                    .normalize());
+            Page page = new Page(
+                    Path.of(System.getProperty("bench.directory")).resolve("..").normalize());
             if (args[0].equals("page-registries")) {
                 page.writeRegistries();
             } else {
@@ -105,11 +94,11 @@ public final class Benchmarks {
         Map<String, List<Benchmark>> benchmarks = byName();
         Set<String> names = new HashSet<>();
         for (String name : args[0].split(",")) {
-            List<String> matching =
-                    benchmarks.keySet().stream().filter(known -> matches(name, known)).toList();
+            List<String> matching = benchmarks.keySet().stream()
+                    .filter(known -> matches(name, known))
+                    .toList();
             if (matching.isEmpty()) {
-                throw new IllegalArgumentException(
-                        "-Dbench=" + name + ": the names are " + benchmarks.keySet());
+                throw new IllegalArgumentException("-Dbench=" + name + ": the names are " + benchmarks.keySet());
             }
             names.addAll(matching);
         }
@@ -124,9 +113,7 @@ public final class Benchmarks {
     }
 
     private static boolean matches(String name, String known) {
-        return name.equals("all")
-                || name.equals(known)
-                || name.equals("compare") && known.startsWith(name);
+        return name.equals("all") || name.equals(known) || name.equals("compare") && known.startsWith(name);
     }
 
     /** Other programs on the machine influence the results. */

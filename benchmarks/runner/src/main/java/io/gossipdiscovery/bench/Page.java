@@ -3,9 +3,6 @@ package io.gossipdiscovery.bench;
 import io.gossipdiscovery.bench.calls.Discovery;
 import io.gossipdiscovery.bench.outlier.FaultyInstance;
 import io.gossipdiscovery.bench.report.Row;
-
-import org.jfree.data.category.DefaultCategoryDataset;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,24 +16,23 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jfree.data.category.DefaultCategoryDataset;
 
 /**
  * Measures the marked tables of {@code docs/reference/benchmarks.md}, and replaces them all at
  * once. The comparison of the libraries must have run just before.
  */
 record Page(Path repository) {
-    private static final Pattern BLOCK =
-            Pattern.compile("(?s)(<!-- measured: ([a-z-]+) -->\n).*?(<!-- end -->)");
+    private static final Pattern BLOCK = Pattern.compile("(?s)(<!-- measured: ([a-z-]+) -->\n).*?(<!-- end -->)");
 
     private static final int CHART_WIDTH = 700;
 
     /** A part of the title of each row in the chart of the registries, and its label there. */
-    private static final List<Map.Entry<String, String>> FAULTS =
-            List.of(
-                    Map.entry("kill -9", "1 of 2 is killed, next 75 s"),
-                    Map.entry("SIGTERM", "1 of 2 is stopped, next 75 s"),
-                    Map.entry("SIGSTOP", "1 of 3 freezes for 10 s"),
-                    Map.entry("restarts", "Rolling restart of 2"));
+    private static final List<Map.Entry<String, String>> FAULTS = List.of(
+            Map.entry("kill -9", "1 of 2 is killed, next 75 s"),
+            Map.entry("SIGTERM", "1 of 2 is stopped, next 75 s"),
+            Map.entry("SIGSTOP", "1 of 3 freezes for 10 s"),
+            Map.entry("restarts", "Rolling restart of 2"));
 
     void write() throws Exception {
         if (!Discovery.CONSUL.isInstalled() || !FaultyInstance.isInstalled()) {
@@ -46,9 +42,7 @@ record Page(Path repository) {
         Map<String, String> blocks = new LinkedHashMap<>();
         blocks.put("run", describeRun());
         blocks.put("libraries", Files.readString(libraries.resolve("tables.md")));
-        blocks.put(
-                "cluster",
-                table("kill", "silent-host", "freeze", "leave", "metadata", "loss", "partition"));
+        blocks.put("cluster", table("kill", "silent-host", "freeze", "leave", "metadata", "loss", "partition"));
 
         blocks.put("large-cluster", table("1000-nodes"));
         measure("outlier");
@@ -69,44 +63,30 @@ record Page(Path repository) {
         registries.put("ZooKeeper", measure("compare-zookeeper"));
         registries.put("Consul", measure("compare-consul"));
         registries.put("gossip-discovery", measure("compare-gossip"));
-        writeBlocks(
-                Map.of(
-                        "registries",
-                        "Measured at commit `%s` on %s.%n%n%s"
-                                .formatted(commit(), LocalDate.now(), table(registries))));
+        writeBlocks(Map.of(
+                "registries",
+                "Measured at commit `%s` on %s.%n%n%s".formatted(commit(), LocalDate.now(), table(registries))));
 
         DefaultCategoryDataset failed = new DefaultCategoryDataset();
-        registries.forEach(
-                (name, rows) ->
-                        FAULTS.forEach(
-                                fault ->
-                                        failed.addValue(
-                                                failedPercent(rows, fault.getKey()),
-                                                name,
-                                                fault.getValue())));
+        registries.forEach((name, rows) ->
+                FAULTS.forEach(fault -> failed.addValue(failedPercent(rows, fault.getKey()), name, fault.getValue())));
         new BarChart(
                         "Failed calls",
                         CHART_WIDTH,
-                        List.of(
-                                new BarChart.Panel(
-                                        "The same Spring Boot application with each client's default settings",
-                                        failed)))
+                        List.of(new BarChart.Panel(
+                                "The same Spring Boot application with each client's default settings", failed)))
                 .write(repository.resolve("docs/images"), "registries");
     }
 
     /** Reads a result such as "104 of 1,500". */
     private static double failedPercent(List<Row> rows, String fault) {
-        String[] numbers =
-                rows.stream()
-                        .filter(
-                                it ->
-                                        it.what().contains(fault)
-                                                && it.what().endsWith("failed calls"))
-                        .findFirst()
-                        .orElseThrow()
-                        .measured()
-                        .replace(",", "")
-                        .split(" ");
+        String[] numbers = rows.stream()
+                .filter(it -> it.what().contains(fault) && it.what().endsWith("failed calls"))
+                .findFirst()
+                .orElseThrow()
+                .measured()
+                .replace(",", "")
+                .split(" ");
         return 100 * Double.parseDouble(numbers[0]) / Double.parseDouble(numbers[2]);
     }
 
@@ -123,8 +103,7 @@ record Page(Path repository) {
     }
 
     private String describeRun() throws IOException {
-        return ("Tables that name no other run come from one run of commit `%s` on %s,"
-                        + " with %d cores and JDK %s.")
+        return ("Tables that name no other run come from one run of commit `%s` on %s," + " with %d cores and JDK %s.")
                 .formatted(
                         commit(),
                         LocalDate.now(),
@@ -133,10 +112,9 @@ record Page(Path repository) {
     }
 
     private String commit() throws IOException {
-        Process git =
-                new ProcessBuilder("git", "log", "-1", "--format=%h")
-                        .directory(repository.toFile())
-                        .start();
+        Process git = new ProcessBuilder("git", "log", "-1", "--format=%h")
+                .directory(repository.toFile())
+                .start();
         return new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     }
 
@@ -163,15 +141,13 @@ record Page(Path repository) {
     }
 
     private static String replace(String page, Map<String, String> blocks) {
-        return BLOCK.matcher(page)
-                .replaceAll(
-                        block -> {
-                            String text = blocks.get(block.group(2));
-                            if (text == null) {
-                                return "$0";
-                            }
-                            return "$1\n" + Matcher.quoteReplacement(text.strip()) + "\n\n$3";
-                        });
+        return BLOCK.matcher(page).replaceAll(block -> {
+            String text = blocks.get(block.group(2));
+            if (text == null) {
+                return "$0";
+            }
+            return "$1\n" + Matcher.quoteReplacement(text.strip()) + "\n\n$3";
+        });
     }
 
     private String table(String... benchmarks) throws Exception {
@@ -180,18 +156,13 @@ record Page(Path repository) {
 
     /** Returns a table in Markdown, with one column for each list of rows. */
     static String table(Map<String, List<Row>> columns) {
-        StringBuilder table =
-                new StringBuilder(
-                        "| what | "
-                                + String.join(" | ", columns.keySet())
-                                + " |\n|---|"
-                                + "---|".repeat(columns.size()));
-        for (String what :
-                columns.values().stream()
-                        .flatMap(List::stream)
-                        .map(Row::what)
-                        .distinct()
-                        .toList()) {
+        StringBuilder table = new StringBuilder(
+                "| what | " + String.join(" | ", columns.keySet()) + " |\n|---|" + "---|".repeat(columns.size()));
+        for (String what : columns.values().stream()
+                .flatMap(List::stream)
+                .map(Row::what)
+                .distinct()
+                .toList()) {
             table.append("\n| ").append(what).append(" |");
             columns.values()
                     .forEach(rows -> table.append(' ').append(cell(rows, what)).append(" |"));

@@ -5,18 +5,15 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-
 import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.internal.common.BackgroundLog;
-
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Keeps the rules of ARCHITECTURE.md for the bridge. */
 class ArchitectureTest {
-    private static final JavaClasses CLASSES =
-            new ClassFileImporter()
-                    .importUrl(Bridge.class.getProtectionDomain().getCodeSource().getLocation());
+    private static final JavaClasses CLASSES = new ClassFileImporter()
+            .importUrl(Bridge.class.getProtectionDomain().getCodeSource().getLocation());
 
     @Test
     void theInternalPackagesFormNoCycle() {

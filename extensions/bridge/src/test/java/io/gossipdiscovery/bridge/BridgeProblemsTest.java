@@ -10,13 +10,11 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** What a bridge announces about itself. */
 class BridgeProblemsTest {
@@ -32,12 +30,11 @@ class BridgeProblemsTest {
 
     @Test
     void aPortThatOtherMachinesCanUseWithoutATokenIsAProblem() {
-        BridgeConfig config =
-                BridgeConfig.create()
-                        .withPort(Api.PROMETHEUS, "0.0.0.0:0")
-                        .withPort(Api.DNS, "0.0.0.0:0")
-                        .withPort(Api.CONSUL, "0")
-                        .withOpen(List.of(Api.PROMETHEUS, Api.DNS, Api.CONSUL));
+        BridgeConfig config = BridgeConfig.create()
+                .withPort(Api.PROMETHEUS, "0.0.0.0:0")
+                .withPort(Api.DNS, "0.0.0.0:0")
+                .withPort(Api.CONSUL, "0")
+                .withOpen(List.of(Api.PROMETHEUS, Api.DNS, Api.CONSUL));
 
         Bridge bridge = Bridge.start(node, config, Map::of);
         try (bridge) {
@@ -49,10 +46,7 @@ class BridgeProblemsTest {
     private void awaitKinds(ProblemKind... kinds) {
         await().atMost(LIMIT)
                 .untilAsserted(
-                        () ->
-                                assertThat(announced())
-                                        .map(NodeProblem::kind)
-                                        .containsExactly(kinds));
+                        () -> assertThat(announced()).map(NodeProblem::kind).containsExactly(kinds));
     }
 
     private List<NodeProblem> announced() {

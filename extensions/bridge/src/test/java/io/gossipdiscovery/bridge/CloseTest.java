@@ -7,13 +7,11 @@ import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-
-import org.junit.jupiter.api.Test;
-
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 class CloseTest {
     /** Repeats, because the bridge's thread must still be busy with its start. */
@@ -21,15 +19,12 @@ class CloseTest {
     void aBusyBridgeClosesItsPort() {
         try (RunningNode node = RunningNode.start(NodeConfig.local())) {
             for (int i = 0; i < 50; i++) {
-                Bridge bridge =
-                        Bridge.start(
-                                node, BridgeConfig.create().withPort(Api.PROMETHEUS, "0"), Map::of);
+                Bridge bridge = Bridge.start(node, BridgeConfig.create().withPort(Api.PROMETHEUS, "0"), Map::of);
                 InetSocketAddress address = bridge.addresses().get(Api.PROMETHEUS);
 
                 bridge.close();
 
-                assertThatThrownBy(
-                                () -> new Socket(address.getAddress(), address.getPort()).close())
+                assertThatThrownBy(() -> new Socket(address.getAddress(), address.getPort()).close())
                         .isInstanceOf(ConnectException.class);
             }
         }

@@ -9,7 +9,6 @@ import io.gossipdiscovery.model.Instance;
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannelBuilder;
-
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -58,10 +57,7 @@ public final class GossipChannels {
      *     after each change of the catalog
      */
     public static ManagedChannelBuilder<?> newBuilder(
-            GossipDiscovery node,
-            Predicate<Instance> filter,
-            String target,
-            ChannelCredentials credentials) {
+            GossipDiscovery node, Predicate<Instance> filter, String target, ChannelCredentials credentials) {
         Optional<GossipDiscovery> running = Optional.of(node);
         ManagedChannelBuilder<?> builder = Grpc.newChannelBuilder(target, credentials);
         new InstanceSource(service -> firstView(node), () -> running, filter).addTo(builder);

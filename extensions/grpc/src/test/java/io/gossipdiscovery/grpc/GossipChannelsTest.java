@@ -4,7 +4,6 @@ import static io.gossipdiscovery.grpc.Names.await;
 import static io.gossipdiscovery.grpc.Names.awaitTurns;
 import static io.gossipdiscovery.grpc.Names.awaitUnavailable;
 import static io.gossipdiscovery.grpc.Names.calls;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -38,12 +37,6 @@ import io.grpc.TlsChannelCredentials;
 import io.grpc.TlsServerCredentials;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ClientCalls;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.net.InetSocketAddress;
@@ -61,9 +54,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
-
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Real channels, servers and nodes on loopback. */
 class GossipChannelsTest {
@@ -101,15 +97,7 @@ class GossipChannelsTest {
     void callsFailoverAndComeBack() throws IOException {
         Instance a = register("a");
         node.externalInstances()
-                .announce(
-                        new SiteLink(
-                                "eu",
-                                "us",
-                                0,
-                                SiteLink.State.LINKED,
-                                Instant.EPOCH,
-                                Duration.ZERO,
-                                ""));
+                .announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, ""));
         for (String far : List.of("x", "y")) {
             node.externalInstances()
                     .register(
@@ -168,14 +156,13 @@ class GossipChannelsTest {
 
     @Test
     void deadlinesThatPassCauseAFailover() throws IOException {
-        ServerInterceptor neverAnswers =
-                new ServerInterceptor() {
-                    @Override
-                    public <Q, A> ServerCall.Listener<Q> interceptCall(
-                            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-                        return new ServerCall.Listener<>() {};
-                    }
-                };
+        ServerInterceptor neverAnswers = new ServerInterceptor() {
+            @Override
+            public <Q, A> ServerCall.Listener<Q> interceptCall(
+                    ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+                return new ServerCall.Listener<>() {};
+            }
+        };
         register("hanging", neverAnswers);
         node.register(instance("draining", server("draining")).withStatus(InstanceStatus.DRAINING));
         ManagedChannel channel = build(orders());
@@ -185,27 +172,25 @@ class GossipChannelsTest {
     }
 
     private void register(String name, AtomicBoolean isUnavailable) throws IOException {
-        ServerInterceptor switchable =
-                new ServerInterceptor() {
-                    @Override
-                    public <Q, A> ServerCall.Listener<Q> interceptCall(
-                            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-                        if (!isUnavailable.get()) {
-                            return next.startCall(call, headers);
-                        }
-                        call.close(Status.UNAVAILABLE, new Metadata());
-                        return new ServerCall.Listener<>() {};
-                    }
-                };
+        ServerInterceptor switchable = new ServerInterceptor() {
+            @Override
+            public <Q, A> ServerCall.Listener<Q> interceptCall(
+                    ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+                if (!isUnavailable.get()) {
+                    return next.startCall(call, headers);
+                }
+                call.close(Status.UNAVAILABLE, new Metadata());
+                return new ServerCall.Listener<>() {};
+            }
+        };
         register(name, switchable);
     }
 
     private void register(String name, ServerInterceptor interceptor) throws IOException {
-        Server server =
-                NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
-                        .addService(Names.service(name))
-                        .intercept(interceptor)
-                        .build();
+        Server server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+                .addService(Names.service(name))
+                .intercept(interceptor)
+                .build();
         cleanUp.add(0, server::shutdownNow);
         node.register(instance(name, server.start()));
     }
@@ -244,8 +229,7 @@ class GossipChannelsTest {
     void theLastInstanceGetsNoCallsWhileItIsOutOfService() throws IOException {
         ManagedChannel channel = build(orders());
         awaitUnavailable(
-                channel,
-                "Service 'orders' has no instance to call. This node knows no instance with that name");
+                channel, "Service 'orders' has no instance to call. This node knows no instance with that name");
         Instance a = register("a");
         awaitTurns(channel, "a");
 
@@ -260,8 +244,7 @@ class GossipChannelsTest {
     @Test
     void theServiceConfigOfTheUserAlsoAppliesWithoutInstances() throws Exception {
         Map<String, ?> method = Map.of("name", List.of(Map.of()), "waitForReady", true);
-        ManagedChannel waiting =
-                build(orders().defaultServiceConfig(Map.of("methodConfig", List.of(method))));
+        ManagedChannel waiting = build(orders().defaultServiceConfig(Map.of("methodConfig", List.of(method))));
         Instance a = register("a");
         awaitTurns(waiting, "a");
 
@@ -271,8 +254,7 @@ class GossipChannelsTest {
         CompletableFuture<Void> settled = new CompletableFuture<>();
         waiting.notifyWhenStateChanged(ConnectivityState.READY, () -> settled.complete(null));
         settled.get(60, TimeUnit.SECONDS);
-        Future<String> answer =
-                ClientCalls.futureUnaryCall(waiting.newCall(Names.GET, CallOptions.DEFAULT), "");
+        Future<String> answer = ClientCalls.futureUnaryCall(waiting.newCall(Names.GET, CallOptions.DEFAULT), "");
         register("b");
 
         assertThat(answer.get(60, TimeUnit.SECONDS)).isEqualTo("b");
@@ -288,11 +270,10 @@ class GossipChannelsTest {
         awaitUnavailable(channel, "orders/http: it registers no gRPC port");
 
         String port = String.valueOf(server("grpc").getPort());
-        node.register(
-                http.withId("both")
-                        .withHost("localhost")
-                        .withMetadata(Map.of("gRPC_port", port))
-                        .withStatus(InstanceStatus.DRAINING));
+        node.register(http.withId("both")
+                .withHost("localhost")
+                .withMetadata(Map.of("gRPC_port", port))
+                .withStatus(InstanceStatus.DRAINING));
         awaitTurns(channel, "grpc");
     }
 
@@ -300,8 +281,7 @@ class GossipChannelsTest {
     void filtersApplyAndTheChannelOutlivesTheirErrors() throws IOException {
         Instance a = register("a");
         register("b");
-        Predicate<Instance> filter =
-                it -> it.id().equals("b") || Integer.parseInt(it.version()) > 1;
+        Predicate<Instance> filter = it -> it.id().equals("b") || Integer.parseInt(it.version()) > 1;
         ManagedChannel channel = build(GossipChannels.newBuilder(node, filter, ORDERS, PLAIN));
         awaitUnavailable(channel, "The lookup failed: java.lang.NumberFormatException");
 
@@ -328,21 +308,20 @@ class GossipChannelsTest {
 
     @Test
     @Tag("slow")
-    void tlsChecksTheNameOfTheServiceWhateverTheInstanceRegisters(@TempDir Path folder)
-            throws Exception {
+    void tlsChecksTheNameOfTheServiceWhateverTheInstanceRegisters(@TempDir Path folder) throws Exception {
         KeyStore store = certificate(folder, "dns:orders,ip:127.0.0.1");
         KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
         keys.init(store, "password".toCharArray());
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
         trust.init(store);
-        ChannelCredentials tls =
-                TlsChannelCredentials.newBuilder().trustManager(trust.getTrustManagers()).build();
-        Server secure =
-                server(
-                        "secure",
-                        TlsServerCredentials.newBuilder()
-                                .keyManager(keys.getKeyManagers())
-                                .build());
+        ChannelCredentials tls = TlsChannelCredentials.newBuilder()
+                .trustManager(trust.getTrustManagers())
+                .build();
+        Server secure = server(
+                "secure",
+                TlsServerCredentials.newBuilder()
+                        .keyManager(keys.getKeyManagers())
+                        .build());
 
         register("plain");
         ManagedChannel orders = build(GossipChannels.newBuilder(node, ORDERS, tls));
@@ -353,14 +332,10 @@ class GossipChannelsTest {
         awaitTurns(orders, "secure");
 
         node.register(
-                Instance.of("billing", "b", instance.host(), instance.port())
-                        .withMetadata(instance.metadata()));
+                Instance.of("billing", "b", instance.host(), instance.port()).withMetadata(instance.metadata()));
         String billing = "gossip:///billing";
-        awaitUnavailable(
-                build(GossipChannels.newBuilder(node, billing, tls)), "name matching billing");
-        awaitTurns(
-                build(GossipChannels.newBuilder(node, billing, tls).overrideAuthority("orders")),
-                "secure");
+        awaitUnavailable(build(GossipChannels.newBuilder(node, billing, tls)), "name matching billing");
+        awaitTurns(build(GossipChannels.newBuilder(node, billing, tls).overrideAuthority("orders")), "secure");
     }
 
     @Test
@@ -384,25 +359,15 @@ class GossipChannelsTest {
         ManagedChannel failing = build(orders());
         ManagedChannel missing = build(GossipChannels.newBuilder(node, "gossip:///vets", PLAIN));
 
-        await().atMost(Duration.ofSeconds(90))
-                .untilAsserted(
-                        () -> {
-                            awaitUnavailable(failing, "");
-                            awaitUnavailable(missing, "has no instance to call");
-                            assertThat(
-                                            ((RunningNode) node)
-                                                    .diagnostics()
-                                                    .diagnose()
-                                                    .callGraph()
-                                                    .edges())
-                                    .allMatch(it -> it.lastMinute().calls() > 0)
-                                    .allMatch(
-                                            it ->
-                                                    it.lastMinute().errors()
-                                                            == it.lastMinute().calls())
-                                    .map(CallGraph.Edge::service)
-                                    .containsExactlyInAnyOrder("orders", "vets");
-                        });
+        await().atMost(Duration.ofSeconds(90)).untilAsserted(() -> {
+            awaitUnavailable(failing, "");
+            awaitUnavailable(missing, "has no instance to call");
+            assertThat(((RunningNode) node).diagnostics().diagnose().callGraph().edges())
+                    .allMatch(it -> it.lastMinute().calls() > 0)
+                    .allMatch(it -> it.lastMinute().errors() == it.lastMinute().calls())
+                    .map(CallGraph.Edge::service)
+                    .containsExactlyInAnyOrder("orders", "vets");
+        });
     }
 
     @Test
@@ -410,17 +375,16 @@ class GossipChannelsTest {
         register("a");
         WeakReference<Object> filter = useAndCloseAChannel();
 
-        await().until(
-                        () -> {
-                            System.gc();
-                            return filter.get() == null;
-                        });
+        await().until(() -> {
+            System.gc();
+            return filter.get() == null;
+        });
     }
 
     private WeakReference<Object> useAndCloseAChannel() throws InterruptedException {
         AtomicBoolean isWanted = new AtomicBoolean(true);
-        ManagedChannel channel =
-                GossipChannels.newBuilder(node, any -> isWanted.get(), ORDERS, PLAIN).build();
+        ManagedChannel channel = GossipChannels.newBuilder(node, any -> isWanted.get(), ORDERS, PLAIN)
+                .build();
         awaitTurns(channel, "a");
         assertThat(channel.shutdown().awaitTermination(60, TimeUnit.SECONDS)).isTrue();
         return new WeakReference<>(isWanted);
@@ -469,8 +433,7 @@ class GossipChannelsTest {
     }
 
     private static Instance instance(String id, Server server) {
-        return Instance.of("orders", id, "127.0.0.1", server.getPort())
-                .withMetadata(Map.of("scheme", "grpc"));
+        return Instance.of("orders", id, "127.0.0.1", server.getPort()).withMetadata(Map.of("scheme", "grpc"));
     }
 
     private Server server(String name) throws IOException {
@@ -478,18 +441,16 @@ class GossipChannelsTest {
     }
 
     private Server server(String name, ServerCredentials credentials) throws IOException {
-        Server server =
-                NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0), credentials)
-                        .addService(Names.service(name))
-                        .build();
+        Server server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0), credentials)
+                .addService(Names.service(name))
+                .build();
         cleanUp.add(0, server::shutdownNow);
         return server.start();
     }
 
     private static KeyStore certificate(Path folder, String names) throws Exception {
         Path file = folder.resolve("store.p12");
-        ProcessBuilder keytool =
-                new ProcessBuilder(System.getProperty("java.home") + "/bin/keytool");
+        ProcessBuilder keytool = new ProcessBuilder(System.getProperty("java.home") + "/bin/keytool");
         String options = "-genkeypair -keyalg EC -dname CN=test -storepass password -ext san=";
         keytool.command().addAll(List.of((options + names).split(" ")));
         keytool.command().addAll(List.of("-keystore", file.toString()));

@@ -12,10 +12,6 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ServerCalls;
-
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
-
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,28 +21,25 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 
 /** A gRPC service that answers with the name of its server, and calls to it. */
 public final class Names {
-    static final MethodDescriptor<String, String> GET =
-            MethodDescriptor.newBuilder(new Text(), new Text())
-                    .setType(MethodDescriptor.MethodType.UNARY)
-                    .setFullMethodName("Names/Get")
-                    .build();
+    static final MethodDescriptor<String, String> GET = MethodDescriptor.newBuilder(new Text(), new Text())
+            .setType(MethodDescriptor.MethodType.UNARY)
+            .setFullMethodName("Names/Get")
+            .build();
 
     private Names() {}
 
     public static BindableService service(String name) {
-        return () ->
-                ServerServiceDefinition.builder("Names")
-                        .addMethod(
-                                GET,
-                                ServerCalls.asyncUnaryCall(
-                                        (request, answer) -> {
-                                            answer.onNext(name);
-                                            answer.onCompleted();
-                                        }))
-                        .build();
+        return () -> ServerServiceDefinition.builder("Names")
+                .addMethod(GET, ServerCalls.asyncUnaryCall((request, answer) -> {
+                    answer.onNext(name);
+                    answer.onCompleted();
+                }))
+                .build();
     }
 
     public static String call(Channel channel) {
@@ -55,10 +48,7 @@ public final class Names {
 
     static String call(Channel channel, Duration deadline) {
         return ClientCalls.blockingUnaryCall(
-                channel,
-                GET,
-                CallOptions.DEFAULT.withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS),
-                "");
+                channel, GET, CallOptions.DEFAULT.withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS), "");
     }
 
     public static String callWhenReady(Channel channel) {
@@ -66,8 +56,7 @@ public final class Names {
     }
 
     private static String call(Channel channel, CallOptions options) {
-        return ClientCalls.blockingUnaryCall(
-                channel, GET, options.withDeadlineAfter(60, TimeUnit.SECONDS), "");
+        return ClientCalls.blockingUnaryCall(channel, GET, options.withDeadlineAfter(60, TimeUnit.SECONDS), "");
     }
 
     public static List<String> calls(Channel channel, int count) {
@@ -79,25 +68,19 @@ public final class Names {
         List<String> thrice = Stream.of(names, names, names).flatMap(Stream::of).toList();
         await().ignoreException(StatusRuntimeException.class)
                 .untilAsserted(
-                        () ->
-                                assertThat(calls(channel, thrice.size()))
-                                        .containsExactlyInAnyOrderElementsOf(thrice));
+                        () -> assertThat(calls(channel, thrice.size())).containsExactlyInAnyOrderElementsOf(thrice));
     }
 
     public static void awaitUnavailable(Channel channel, String text) {
-        await().untilAsserted(
-                        () ->
-                                assertThatExceptionOfType(StatusRuntimeException.class)
-                                        .isThrownBy(() -> call(channel))
-                                        .withStackTraceContaining(text)
-                                        .extracting(e -> e.getStatus().getCode())
-                                        .isEqualTo(Status.Code.UNAVAILABLE));
+        await().untilAsserted(() -> assertThatExceptionOfType(StatusRuntimeException.class)
+                .isThrownBy(() -> call(channel))
+                .withStackTraceContaining(text)
+                .extracting(e -> e.getStatus().getCode())
+                .isEqualTo(Status.Code.UNAVAILABLE));
     }
 
     public static ConditionFactory await() {
-        return Awaitility.await()
-                .atMost(Duration.ofSeconds(60))
-                .pollInterval(Duration.ofMillis(10));
+        return Awaitility.await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(10));
     }
 
     private static final class Text implements MethodDescriptor.Marshaller<String> {

@@ -1,15 +1,9 @@
 package io.gossipdiscovery.grpc;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.File;
 import java.net.URL;
 import java.nio.file.Files;
@@ -17,6 +11,9 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class PlainJavaTest {
     @Test
@@ -26,19 +23,16 @@ class PlainJavaTest {
         int start = guide.indexOf("import ", guide.indexOf("## Plain Java"));
         Path program = folder.resolve("Example.java");
         Files.writeString(program, guide.substring(start, guide.indexOf("```", start)));
-        String classPath =
-                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                        .filter(it -> !it.matches(".*(springframework|spring-boot-starter).*"))
-                        .collect(Collectors.joining(File.pathSeparator));
+        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(it -> !it.matches(".*(springframework|spring-boot-starter).*"))
+                .collect(Collectors.joining(File.pathSeparator));
         Path output = folder.resolve("output.txt");
 
-        ProcessBuilder java =
-                new ProcessBuilder(
-                        System.getProperty("java.home") + "/bin/java",
-                        "-XX:TieredStopAtLevel=1",
-                        program.toString());
+        ProcessBuilder java = new ProcessBuilder(
+                System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1", program.toString());
         java.environment().put("CLASSPATH", classPath);
-        Process process = java.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        Process process =
+                java.redirectErrorStream(true).redirectOutput(output.toFile()).start();
         try {
             assertThat(process.waitFor(120, TimeUnit.SECONDS)).isTrue();
         } finally {

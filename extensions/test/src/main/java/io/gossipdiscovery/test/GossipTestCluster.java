@@ -6,7 +6,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.test.internal.MemoryCluster;
 import io.gossipdiscovery.test.internal.MemoryNetwork;
-
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -30,10 +29,7 @@ public interface GossipTestCluster extends AutoCloseable {
      */
     static GossipTestCluster start(int nodes) {
         return MemoryCluster.start(
-                new MemoryNetwork(),
-                NodeConfig.local(),
-                Collections.nCopies(nodes, List.of()),
-                Stream::empty);
+                new MemoryNetwork(), NodeConfig.local(), Collections.nCopies(nodes, List.of()), Stream::empty);
     }
 
     /** Returns the number of nodes, including stopped ones, without the application's node. */

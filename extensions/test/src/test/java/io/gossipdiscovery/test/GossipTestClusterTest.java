@@ -14,17 +14,15 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.test.internal.MemoryCluster;
 import io.gossipdiscovery.test.internal.MemoryNetwork;
-
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-
-import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
-import java.util.stream.Stream;
 
 /** What tests may do to a cluster in memory, and what its nodes make of it. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -151,11 +149,8 @@ class GossipTestClusterTest {
         // The sides would converge as soon as they had declared each other dead.
         Duration patience = Duration.ofMinutes(5);
         NodeConfig config =
-                NodeConfig.local()
-                        .with(Setting.SUSPICION_MINIMUM, patience)
-                        .with(Setting.FROZEN_TIMEOUT, patience);
-        try (GossipTestCluster cut =
-                MemoryCluster.start(new MemoryNetwork(), config, OFFERED, Stream::empty)) {
+                NodeConfig.local().with(Setting.SUSPICION_MINIMUM, patience).with(Setting.FROZEN_TIMEOUT, patience);
+        try (GossipTestCluster cut = MemoryCluster.start(new MemoryNetwork(), config, OFFERED, Stream::empty)) {
             cut.awaitConverged();
             cut.partition(0, 1);
 
@@ -172,7 +167,8 @@ class GossipTestClusterTest {
             other.awaitConverged();
             cluster.awaitConverged();
 
-            assertThat(other.node(0).self().address()).isEqualTo(cluster.node(0).self().address());
+            assertThat(other.node(0).self().address())
+                    .isEqualTo(cluster.node(0).self().address());
             assertThat(seenBy(other.node(1))).containsExactly("other");
             assertThat(seenBy(cluster.node(1))).doesNotContain("other");
         }
@@ -182,16 +178,15 @@ class GossipTestClusterTest {
     void packetsCanBeEncrypted() {
         NodeConfig config = NodeConfig.local().key(EncryptionKey.generate());
         try (GossipTestCluster encrypted =
-                MemoryCluster.start(
-                        new MemoryNetwork(),
-                        config,
-                        Collections.nCopies(3, List.of()),
-                        Stream::empty)) {
+                MemoryCluster.start(new MemoryNetwork(), config, Collections.nCopies(3, List.of()), Stream::empty)) {
             encrypted.register(0, stock(0));
             encrypted.awaitConverged();
 
             assertThat(seenBy(encrypted.node(2))).containsExactly("0");
-            assertThat(((RunningNode) encrypted.node(2)).diagnostics().encryption().acceptsPlain())
+            assertThat(((RunningNode) encrypted.node(2))
+                            .diagnostics()
+                            .encryption()
+                            .acceptsPlain())
                     .isFalse();
         }
     }

@@ -10,16 +10,13 @@ import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.core.domain.properties.CanBeAnnotated;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.internal.node.RunningNode;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /**
  * The API is what lies outside the packages named {@code internal}. This module sees that of the
@@ -28,16 +25,14 @@ import java.util.stream.Stream;
 class PublicApiTest {
     private static final String INTERNAL = ".*io\\.gossipdiscovery\\.(\\w+\\.)*internal\\..*";
 
-    private static final Predicate<CanBeAnnotated> STABLE =
-            it -> !it.isAnnotatedWith(UnstableApi.class);
-    private static final List<JavaClass> API =
-            new ClassFileImporter()
-                            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                            .importPackages("io.gossipdiscovery")
-                            .stream()
-                            .filter(type -> !type.getName().matches(INTERNAL))
-                            .filter(PublicApiTest::isVisible)
-                            .toList();
+    private static final Predicate<CanBeAnnotated> STABLE = it -> !it.isAnnotatedWith(UnstableApi.class);
+    private static final List<JavaClass> API = new ClassFileImporter()
+                    .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                    .importPackages("io.gossipdiscovery")
+                    .stream()
+                    .filter(type -> !type.getName().matches(INTERNAL))
+                    .filter(PublicApiTest::isVisible)
+                    .toList();
 
     @Test
     void noPublicSignatureNamesAnInternalType() {
@@ -60,7 +55,8 @@ class PublicApiTest {
     @Test
     void theTypesWithinAnUnstableTypeAreMarkedToo() {
         assertThat(API)
-                .filteredOn(type -> type.getEnclosingClass().filter(STABLE.negate()).isPresent())
+                .filteredOn(
+                        type -> type.getEnclosingClass().filter(STABLE.negate()).isPresent())
                 .isNotEmpty()
                 .noneMatch(STABLE);
     }
@@ -81,29 +77,20 @@ class PublicApiTest {
 
     /** Returns the supertypes and the checked members of a type that name a forbidden type. */
     private static Stream<String> signaturesWith(
-            Predicate<? super JavaClass> forbidden,
-            JavaClass type,
-            Predicate<? super JavaMember> checked) {
-        Stream<JavaType> declared =
-                Stream.of(
-                                type.getSuperclass().stream(),
-                                type.getInterfaces().stream(),
-                                type.getTypeParameters().stream())
-                        .flatMap(it -> it);
-        Stream<String> ofType =
-                declared.filter(it -> it.getAllInvolvedRawTypes().stream().anyMatch(forbidden))
-                        .map(it -> type.getName() + ": " + it.getName());
-        Stream<String> ofMembers =
-                type.getMembers().stream()
-                        .filter(member -> isVisible(member.getModifiers()))
-                        .filter(checked)
-                        .filter(
-                                member ->
-                                        member.getAllInvolvedRawTypes().stream().anyMatch(forbidden)
-                                                || member instanceof JavaCodeUnit code
-                                                        && code.getExceptionTypes().stream()
-                                                                .anyMatch(forbidden))
-                        .map(JavaMember::getFullName);
+            Predicate<? super JavaClass> forbidden, JavaClass type, Predicate<? super JavaMember> checked) {
+        Stream<JavaType> declared = Stream.of(
+                        type.getSuperclass().stream(), type.getInterfaces().stream(), type.getTypeParameters().stream())
+                .flatMap(it -> it);
+        Stream<String> ofType = declared.filter(
+                        it -> it.getAllInvolvedRawTypes().stream().anyMatch(forbidden))
+                .map(it -> type.getName() + ": " + it.getName());
+        Stream<String> ofMembers = type.getMembers().stream()
+                .filter(member -> isVisible(member.getModifiers()))
+                .filter(checked)
+                .filter(member -> member.getAllInvolvedRawTypes().stream().anyMatch(forbidden)
+                        || member instanceof JavaCodeUnit code
+                                && code.getExceptionTypes().stream().anyMatch(forbidden))
+                .map(JavaMember::getFullName);
         return Stream.concat(ofType, ofMembers);
     }
 
@@ -113,7 +100,6 @@ class PublicApiTest {
     }
 
     private static boolean isVisible(Set<JavaModifier> modifiers) {
-        return modifiers.contains(JavaModifier.PUBLIC)
-                || modifiers.contains(JavaModifier.PROTECTED);
+        return modifiers.contains(JavaModifier.PUBLIC) || modifiers.contains(JavaModifier.PROTECTED);
     }
 }

@@ -3,9 +3,6 @@ package io.gossipdiscovery.internal.balancer;
 import io.gossipdiscovery.internal.balancer.BalancerEvent.Kind;
 import io.gossipdiscovery.internal.balancer.PriorityLevel.Member;
 import io.gossipdiscovery.routing.Candidate;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -15,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The client-side load balancer of one service. It picks the instance for each {@link Call}, and
@@ -63,11 +61,7 @@ public final class Balancer<T> {
      *     better one of the same priority; false for strict round robin
      * @throws IllegalArgumentException if the time is negative
      */
-    public Balancer(
-            Function<T, Target> targetOf,
-            DoubleSupplier random,
-            Duration ejectionTime,
-            boolean isAdaptive) {
+    public Balancer(Function<T, Target> targetOf, DoubleSupplier random, Duration ejectionTime, boolean isAdaptive) {
         if (ejectionTime.isNegative()) {
             throw new IllegalArgumentException("ejection-time is negative: " + ejectionTime);
         }
@@ -126,8 +120,7 @@ public final class Balancer<T> {
      * Picks one of these instances, provided that one is healthy or is due for a recovery trial. If
      * the result is empty, apply the routing rules to a wider {@link CandidateSubset}.
      */
-    public synchronized Optional<T> pickIfHealthy(
-            List<T> left, Collection<Target> tried, long nowNanos) {
+    public synchronized Optional<T> pickIfHealthy(List<T> left, Collection<Target> tried, long nowNanos) {
         return priorities
                 .chooseIfHealthy(instances.levelsOf(left, nowNanos), tried, nowNanos)
                 .map(chosen -> chosen.candidate().instance());
@@ -142,8 +135,7 @@ public final class Balancer<T> {
         return call;
     }
 
-    synchronized void ended(
-            Call<T> call, Outcome reported, @Nullable ConnectionFailure failure, long nowNanos) {
+    synchronized void ended(Call<T> call, Outcome reported, @Nullable ConnectionFailure failure, long nowNanos) {
         if (call.hasEnded) {
             return;
         }
@@ -171,12 +163,10 @@ public final class Balancer<T> {
         }
     }
 
-    private void count(
-            Call<T> call, Outcome outcome, @Nullable ConnectionFailure failure, long nowNanos) {
+    private void count(Call<T> call, Outcome outcome, @Nullable ConnectionFailure failure, long nowNanos) {
         long duration = nowNanos - call.startNanos;
         // A cancelled call counts only if it had already waited far too long.
-        boolean isCancelled =
-                outcome == Outcome.ABANDONED && !call.record.group.isHanging(duration);
+        boolean isCancelled = outcome == Outcome.ABANDONED && !call.record.group.isHanging(duration);
         window.stopTiming(call.startSecond, isCancelled ? 0 : duration);
         if (outcome == Outcome.SUCCESS || outcome.isUnserved()) {
             window.add(outcome, nowNanos);
@@ -217,10 +207,7 @@ public final class Balancer<T> {
      * @param failure empty if the connection has succeeded
      */
     public synchronized void checked(
-            CheckRequest check,
-            Optional<ConnectionFailure> failure,
-            long startNanos,
-            long nowNanos) {
+            CheckRequest check, Optional<ConnectionFailure> failure, long startNanos, long nowNanos) {
         if (instances.ejections.checked(check, failure.orElse(null), startNanos, nowNanos)) {
             reporter.add(Kind.EJECTED, check.record(), failure.orElseThrow().name());
             instances.ejections.wantSiblings(check, instances.records());
@@ -256,8 +243,7 @@ public final class Balancer<T> {
      */
     public Map<Target, InstanceFault> faults() {
         Map<Target, InstanceFault> faults = new HashMap<>();
-        instances.listed.forEach(
-                (target, it) -> it.fault().ifPresent(fault -> faults.put(target, fault)));
+        instances.listed.forEach((target, it) -> it.fault().ifPresent(fault -> faults.put(target, fault)));
         return faults;
     }
 

@@ -18,12 +18,7 @@ public final class Call<T> {
     final long startNanos;
     boolean hasEnded;
 
-    Call(
-            Balancer<T> balancer,
-            T instance,
-            TrackedInstance record,
-            CallWindow.Second startSecond,
-            long startNanos) {
+    Call(Balancer<T> balancer, T instance, TrackedInstance record, CallWindow.Second startSecond, long startNanos) {
         this.balancer = balancer;
         this.instance = instance;
         this.record = record;

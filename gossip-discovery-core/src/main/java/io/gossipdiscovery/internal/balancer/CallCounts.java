@@ -1,9 +1,8 @@
 package io.gossipdiscovery.internal.balancer;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The calls of some period. Each attempt counts as a call. Immutable.

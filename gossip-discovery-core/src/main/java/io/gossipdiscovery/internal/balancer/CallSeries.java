@@ -47,8 +47,7 @@ public record CallSeries(List<Bucket> buckets, long lastErrors) {
     }
 
     /** Adds up series that have the same phase, and multiplies the buckets of each by a weight. */
-    public static <T> CallSeries sum(
-            List<T> all, Function<T, CallSeries> seriesOf, ToDoubleFunction<T> weightOf) {
+    public static <T> CallSeries sum(List<T> all, Function<T, CallSeries> seriesOf, ToDoubleFunction<T> weightOf) {
         if (all.size() == 1 && weightOf.applyAsDouble(all.get(0)) == 1) {
             return seriesOf.apply(all.get(0));
         }
@@ -66,15 +65,11 @@ public record CallSeries(List<Bucket> buckets, long lastErrors) {
         }
         buckets.sort(Comparator.comparingInt(Bucket::fromAge));
         // The last errors of a caller that has stopped earlier are not in the newest bucket.
-        long lastErrors =
-                all.stream()
-                        .map(seriesOf)
-                        .filter(
-                                it ->
-                                        !it.buckets.isEmpty()
-                                                && it.idleSeconds() == buckets.get(0).fromAge)
-                        .mapToLong(CallSeries::lastErrors)
-                        .sum();
+        long lastErrors = all.stream()
+                .map(seriesOf)
+                .filter(it -> !it.buckets.isEmpty() && it.idleSeconds() == buckets.get(0).fromAge)
+                .mapToLong(CallSeries::lastErrors)
+                .sum();
         return new CallSeries(buckets, lastErrors);
     }
 

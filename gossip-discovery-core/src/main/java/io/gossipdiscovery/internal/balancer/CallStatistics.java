@@ -16,12 +16,7 @@ import java.util.Optional;
  *     instances
  */
 public record CallStatistics(
-        double share,
-        int running,
-        Duration time,
-        int calls,
-        int failures,
-        Optional<Outlier> outlier) {
+        double share, int running, Duration time, int calls, int failures, Optional<Outlier> outlier) {
 
     /**
      * Describes an instance that has significantly more failed or slow calls than the other

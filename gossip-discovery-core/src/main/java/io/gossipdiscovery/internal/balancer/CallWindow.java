@@ -2,9 +2,6 @@ package io.gossipdiscovery.internal.balancer;
 
 import io.gossipdiscovery.internal.balancer.CallCounts.Counter;
 import io.gossipdiscovery.internal.balancer.CallSeries.Bucket;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -14,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the calls to one service, or the requests that this process serves, for 15 minutes, and
@@ -73,8 +71,7 @@ public final class CallWindow {
             int waiting = values[Counter.WAITING.ordinal()];
             // A waiting call may have started at the very end of this second.
             if (waiting > 0 && age > 1) {
-                sum[CallCounts.FIRST_BIN + CallCounts.binOf((age - 1) * SECOND_NANOS + 1)] +=
-                        waiting;
+                sum[CallCounts.FIRST_BIN + CallCounts.binOf((age - 1) * SECOND_NANOS + 1)] += waiting;
             }
         }
     }
@@ -141,8 +138,7 @@ public final class CallWindow {
      * Returns the newest period, after starting another one if it has reached its length in
      * seconds.
      */
-    private static Second newest(
-            Deque<Second> periods, int length, @Nullable Second step, long nowNanos) {
+    private static Second newest(Deque<Second> periods, int length, @Nullable Second step, long nowNanos) {
         if (periods.isEmpty() || periods.getFirst().age(nowNanos) >= length) {
             periods.addFirst(new Second(nowNanos, step));
             while (periods.getLast().age(nowNanos) >= CallSeries.SECONDS) {
@@ -166,14 +162,11 @@ public final class CallWindow {
      * may be up to a step too high. Such series cannot be added up exactly.
      */
     public synchronized CallSeries roughSeries(int phase, long nowNanos) {
-        Predicate<Second> isRecent =
-                step -> step.age(nowNanos) < 2 * CallSeries.MINUTE + CallSeries.STEP_SECONDS;
-        List<Second> periods =
-                Stream.concat(
-                                seconds.stream()
-                                        .takeWhile(it -> it.step != null && isRecent.test(it.step)),
-                                steps.stream().dropWhile(isRecent))
-                        .toList();
+        Predicate<Second> isRecent = step -> step.age(nowNanos) < 2 * CallSeries.MINUTE + CallSeries.STEP_SECONDS;
+        List<Second> periods = Stream.concat(
+                        seconds.stream().takeWhile(it -> it.step != null && isRecent.test(it.step)),
+                        steps.stream().dropWhile(isRecent))
+                .toList();
         return series(periods.iterator(), phase, nowNanos);
     }
 
@@ -210,9 +203,7 @@ public final class CallWindow {
     /** Returns the time since a call last began or ended, or {@code Long.MAX_VALUE} if none has. */
     public long idleMillis(long nowNanos) {
         Long last = usedNanos;
-        return last == null
-                ? Long.MAX_VALUE
-                : TimeUnit.NANOSECONDS.toMillis(Math.max(0, nowNanos - last));
+        return last == null ? Long.MAX_VALUE : TimeUnit.NANOSECONDS.toMillis(Math.max(0, nowNanos - last));
     }
 
     /** Returns whether a call has begun or ended in the last 30 seconds. */

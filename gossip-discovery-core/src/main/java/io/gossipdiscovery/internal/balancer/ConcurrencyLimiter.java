@@ -1,10 +1,9 @@
 package io.gossipdiscovery.internal.balancer;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether an instance has room for extra calls, which are redirected to it from other
@@ -169,11 +168,10 @@ final class ConcurrencyLimiter {
 
     /** Returns whether the instance has room for a call beyond its round robin share. */
     boolean canTakeOver(long nowNanos) {
-        boolean isTooQuick =
-                successes > 0
-                        && averageNanos < TOO_QUICK_FACTOR * group.usualNanos()
-                        && isQuickerThanTypical()
-                        && group.quickInARow < SPEEDUP_SUCCESSES;
+        boolean isTooQuick = successes > 0
+                && averageNanos < TOO_QUICK_FACTOR * group.usualNanos()
+                && isQuickerThanTypical()
+                && group.quickInARow < SPEEDUP_SUCCESSES;
         return running(nowNanos) < limit && !isTooQuick;
     }
 

@@ -1,13 +1,12 @@
 package io.gossipdiscovery.internal.balancer;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the instances that are ejected (excluded from load balancing) because the caller cannot
@@ -117,20 +116,14 @@ final class EjectionTracker {
      * Records the result of a connection check of an ejected instance. Returns true if this is the
      * first check to confirm that the caller cannot connect to the instance.
      */
-    boolean checked(
-            CheckRequest check,
-            @Nullable ConnectionFailure failure,
-            long startNanos,
-            long nowNanos) {
+    boolean checked(CheckRequest check, @Nullable ConnectionFailure failure, long startNanos, long nowNanos) {
         TrackedInstance record = check.record();
         if (failure == null || record.isGone) {
             end(record, nowNanos);
             return false;
         }
         if (failure != ConnectionFailure.REFUSED && record.hasAnsweredSince(startNanos)) {
-            setWanted(
-                    record,
-                    record.ejection == null ? null : new CheckRequest(record, failure, false));
+            setWanted(record, record.ejection == null ? null : new CheckRequest(record, failure, false));
             endAllButRefused(nowNanos);
             return false;
         }

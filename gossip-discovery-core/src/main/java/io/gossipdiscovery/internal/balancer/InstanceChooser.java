@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.balancer;
 
 import io.gossipdiscovery.internal.balancer.PriorityLevel.Member;
-
 import java.util.Collection;
 import java.util.List;
 import java.util.function.DoubleSupplier;
@@ -46,8 +45,7 @@ record InstanceChooser(DoubleSupplier random, boolean isAdaptive) {
     }
 
     /** Returns a better sibling that has spare capacity, or else the instance at the position. */
-    private <T> Member<T> redirect(
-            PriorityLevel<T> level, int position, Collection<Target> tried, long nowNanos) {
+    private <T> Member<T> redirect(PriorityLevel<T> level, int position, Collection<Target> tried, long nowNanos) {
         List<Member<T>> members = level.members;
         TrackedInstance own = members.get(position).record();
         double suspicion = own.detector.suspicion(nowNanos);
@@ -71,14 +69,11 @@ record InstanceChooser(DoubleSupplier random, boolean isAdaptive) {
             // more evidence is needed.
             boolean isBetter = difference > margin + Math.abs(Math.log(weightRatio));
             // A lighter sibling has fewer running calls anyway.
-            boolean isLessBusy =
-                    hasBacklog
-                            && weightRatio >= 1
-                            && difference >= -TOLERATED_SUSPICION
-                            && other.limiter.running(nowNanos) < own.limiter.running(nowNanos);
-            if ((isBetter || isLessBusy)
-                    && other.limiter.canTakeOver(nowNanos)
-                    && !tried.contains(other.target)) {
+            boolean isLessBusy = hasBacklog
+                    && weightRatio >= 1
+                    && difference >= -TOLERATED_SUSPICION
+                    && other.limiter.running(nowNanos) < own.limiter.running(nowNanos);
+            if ((isBetter || isLessBusy) && other.limiter.canTakeOver(nowNanos) && !tried.contains(other.target)) {
                 own.detector.passedOver();
                 return sibling;
             }

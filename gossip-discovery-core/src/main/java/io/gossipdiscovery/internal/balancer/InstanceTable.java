@@ -3,9 +3,6 @@ package io.gossipdiscovery.internal.balancer;
 import io.gossipdiscovery.internal.balancer.PriorityLevel.Member;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a {@link TrackedInstance} for each instance of a service, and groups the instances that are
@@ -77,8 +75,7 @@ final class InstanceTable<T> {
     InstanceTable(Function<T, Target> targetOf, DoubleSupplier random, Duration ejectionTime) {
         this.targetOf = targetOf;
         this.random = random;
-        ejections =
-                new EjectionTracker(TimeUnit.NANOSECONDS.convert(ejectionTime), this::clearCaches);
+        ejections = new EjectionTracker(TimeUnit.NANOSECONDS.convert(ejectionTime), this::clearCaches);
     }
 
     private void clearCaches() {
@@ -98,9 +95,7 @@ final class InstanceTable<T> {
         clearCaches();
         for (Candidate<T> candidate : latest) {
             Target target = targetOf.apply(candidate.instance());
-            TrackedInstance record =
-                    records.computeIfAbsent(
-                            target, it -> carryOver(before, it, candidate, nowNanos));
+            TrackedInstance record = records.computeIfAbsent(target, it -> carryOver(before, it, candidate, nowNanos));
             Member<T> member = new Member<>(candidate, record);
             members.add(member);
             membersByInstance.put(candidate.instance(), member);
@@ -111,7 +106,8 @@ final class InstanceTable<T> {
             gone.detector.addToGroup(-1);
             ejections.end(gone, nowNanos);
         }
-        groups.values().retainAll(Set.copyOf(records().stream().map(it -> it.group).toList()));
+        groups.values()
+                .retainAll(Set.copyOf(records().stream().map(it -> it.group).toList()));
     }
 
     /**
@@ -119,14 +115,9 @@ final class InstanceTable<T> {
      * address. Otherwise, returns a new one.
      */
     private TrackedInstance carryOver(
-            Map<Target, TrackedInstance> before,
-            Target target,
-            Candidate<T> latest,
-            long nowNanos) {
+            Map<Target, TrackedInstance> before, Target target, Candidate<T> latest, long nowNanos) {
         TrackedInstance record = before.get(target);
-        if (record == null
-                || !record.candidate.process().equals(latest.process())
-                || record.group != groupOf(latest)) {
+        if (record == null || !record.candidate.process().equals(latest.process()) || record.group != groupOf(latest)) {
             record = new TrackedInstance(target, latest, groupOf(latest), random);
         }
         boolean isNew = !before.remove(target, record);
@@ -142,8 +133,7 @@ final class InstanceTable<T> {
     private SiblingBaseline groupOf(Candidate<?> candidate) {
         boolean isFallback = candidate.rank() == Balancer.FALLBACK_RANK;
         return groups.computeIfAbsent(
-                List.of(candidate.site(), candidate.apiVersion(), isFallback),
-                key -> new SiblingBaseline());
+                List.of(candidate.site(), candidate.apiVersion(), isFallback), key -> new SiblingBaseline());
     }
 
     /**
@@ -196,14 +186,13 @@ final class InstanceTable<T> {
         select(offer, members).stream()
                 .filter(it -> !versions.contains(it.candidate().apiVersion()))
                 .forEach(offered::add);
-        List<T> instances = offered.stream().map(it -> it.candidate().instance()).toList();
+        List<T> instances =
+                offered.stream().map(it -> it.candidate().instance()).toList();
         return new Offered<>(instances, PriorityLevel.of(withoutEjected(offered)));
     }
 
     private List<Member<T>> select(CandidateSubset offer, List<Member<T>> all) {
-        return offer == CandidateSubset.PREFERRED
-                ? PriorityLevel.preferred(all, Member::candidate)
-                : all;
+        return offer == CandidateSubset.PREFERRED ? PriorityLevel.preferred(all, Member::candidate) : all;
     }
 
     List<PriorityLevel<T>> levels(long nowNanos) {
@@ -256,7 +245,8 @@ final class InstanceTable<T> {
     }
 
     private List<Member<T>> withoutEjected(List<Member<T>> all) {
-        List<Member<T>> rest = all.stream().filter(it -> it.record().ejection == null).toList();
+        List<Member<T>> rest =
+                all.stream().filter(it -> it.record().ejection == null).toList();
         return rest.isEmpty() ? all : rest;
     }
 }

@@ -125,9 +125,7 @@ final class OutlierDetector {
      * starve it of the calls that prove its fault.
      */
     boolean isTrialDue(long nowNanos) {
-        return !isOutlier
-                && nowNanos - suspicionNanos >= TRIAL_NANOS
-                && group.recentCalls.at(nowNanos) >= BUSY_CALLS;
+        return !isOutlier && nowNanos - suspicionNanos >= TRIAL_NANOS && group.recentCalls.at(nowNanos) >= BUSY_CALLS;
     }
 
     void passedOver() {

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.balancer;
 
 import io.gossipdiscovery.internal.balancer.PriorityLevel.Member;
 import io.gossipdiscovery.model.SiteLink;
-
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -42,8 +41,7 @@ final class PriorityChooser {
         return choose(levels, steps - Math.floor(steps), tried, nowNanos);
     }
 
-    <T> Optional<Member<T>> chooseIfHealthy(
-            List<PriorityLevel<T>> levels, Collection<Target> tried, long nowNanos) {
+    <T> Optional<Member<T>> chooseIfHealthy(List<PriorityLevel<T>> levels, Collection<Target> tried, long nowNanos) {
         // The levels contain ejected instances only if there is no other.
         if (levels.isEmpty() || levels.get(0).members.get(0).record().ejection != null) {
             return Optional.empty();
@@ -60,13 +58,9 @@ final class PriorityChooser {
 
     /** If the calls are split, {@code fraction}, from 0 to 1, decides which level gets this one. */
     private <T> Member<T> choose(
-            List<PriorityLevel<T>> levels,
-            double fraction,
-            Collection<Target> tried,
-            long nowNanos) {
+            List<PriorityLevel<T>> levels, double fraction, Collection<Target> tried, long nowNanos) {
         PriorityLevel<T> first = levels.get(0);
-        if (levels.size() == 1
-                || first.health(nowNanos) == 1 && first.siteWeight() == SiteLink.FULL_WEIGHT) {
+        if (levels.size() == 1 || first.health(nowNanos) == 1 && first.siteWeight() == SiteLink.FULL_WEIGHT) {
             return chooseIn(first, tried, nowNanos);
         }
         double[] shares = TrafficSplit.of(levels, nowNanos);
@@ -88,8 +82,7 @@ final class PriorityChooser {
         return chooseIn(own, tried, nowNanos);
     }
 
-    private <T> Member<T> chooseIn(
-            PriorityLevel<T> level, Collection<Target> tried, long nowNanos) {
+    private <T> Member<T> chooseIn(PriorityLevel<T> level, Collection<Target> tried, long nowNanos) {
         return level.zones.isEmpty() || level.zones.get(0).hasOnly(tried)
                 ? within.choose(level, tried, nowNanos)
                 : choose(level.zones, random.getAsDouble(), tried, nowNanos);

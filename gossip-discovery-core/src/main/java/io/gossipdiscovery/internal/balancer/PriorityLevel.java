@@ -4,7 +4,6 @@ import static java.util.Map.Entry.comparingByKey;
 
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -45,11 +44,13 @@ public final class PriorityLevel<T> {
         this.members = members;
         this.isZone = isZone;
         members.forEach(it -> weights.merge(it.record, 1, Integer::sum));
-        List<Member<T>> near = members.stream().filter(it -> it.candidate.isInZone()).toList();
+        List<Member<T>> near =
+                members.stream().filter(it -> it.candidate.isInZone()).toList();
         if (near.isEmpty() || near.size() == members.size()) {
             zones = List.of();
         } else {
-            List<Member<T>> far = members.stream().filter(it -> !it.candidate.isInZone()).toList();
+            List<Member<T>> far =
+                    members.stream().filter(it -> !it.candidate.isInZone()).toList();
             zones = List.of(new PriorityLevel<>(near, true), new PriorityLevel<>(far, true));
         }
     }
@@ -59,7 +60,9 @@ public final class PriorityLevel<T> {
      * Returns the groups in the order in which they get calls.
      */
     static <T> List<PriorityLevel<T>> of(List<Member<T>> members) {
-        return split(members, Member::candidate).map(it -> new PriorityLevel<>(it, false)).toList();
+        return split(members, Member::candidate)
+                .map(it -> new PriorityLevel<>(it, false))
+                .toList();
     }
 
     /**
@@ -87,15 +90,15 @@ public final class PriorityLevel<T> {
      * express that. Such a site is therefore left out if a site with a higher weight is available.
      */
     public static <E> List<E> preferred(List<E> all, Function<E, Candidate<?>> candidate) {
-        int weight =
-                all.stream()
-                        .map(candidate)
-                        .filter(it -> it.priority() != Priority.LAST_RESORT)
-                        .mapToInt(Candidate::siteWeight)
-                        .max()
-                        .orElse(0);
-        List<E> best =
-                all.stream().filter(it -> candidate.apply(it).siteWeight() >= weight).toList();
+        int weight = all.stream()
+                .map(candidate)
+                .filter(it -> it.priority() != Priority.LAST_RESORT)
+                .mapToInt(Candidate::siteWeight)
+                .max()
+                .orElse(0);
+        List<E> best = all.stream()
+                .filter(it -> candidate.apply(it).siteWeight() >= weight)
+                .toList();
         return split(best, candidate).findFirst().orElse(List.of());
     }
 
@@ -146,7 +149,6 @@ public final class PriorityLevel<T> {
     }
 
     boolean hasOnly(Collection<Target> targets) {
-        return !targets.isEmpty()
-                && members.stream().allMatch(it -> targets.contains(it.record.target));
+        return !targets.isEmpty() && members.stream().allMatch(it -> targets.contains(it.record.target));
     }
 }

@@ -1,13 +1,11 @@
 package io.gossipdiscovery.internal.balancer;
 
 import io.gossipdiscovery.internal.balancer.PriorityLevel.Member;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Schedules occasional trial calls to a priority level that gets no traffic because its instances
@@ -77,12 +75,10 @@ final class RecoveryTrials {
         double healthy = 0;
         for (int i = 0; i < shares.length && healthy < 1; i++) {
             PriorityLevel<T> level = levels.get(i);
-            boolean hasCalls =
-                    shares[i] > 0 && TrafficSplit.substitute(levels, level, nowNanos) == level;
+            boolean hasCalls = shares[i] > 0 && TrafficSplit.substitute(levels, level, nowNanos) == level;
             if (hasCalls) {
                 healthy += level.health(nowNanos);
-            } else if (level.failureRate() >= HealthScore.RECOVERED_RATE
-                    || level.servesLessThan(levels.get(0))) {
+            } else if (level.failureRate() >= HealthScore.RECOVERED_RATE || level.servesLessThan(levels.get(0))) {
                 failing.addAll(level.members);
             }
         }
@@ -113,9 +109,7 @@ final class RecoveryTrials {
         if (isRunning && record == latest) {
             isRunning = false;
             boolean hasFailedBefore = record.health.failureRate() >= HealthScore.RECOVERED_RATE;
-            if (outcome.isFault()
-                    || outcome == Outcome.ABANDONED
-                    || outcome != Outcome.SUCCESS && !hasFailedBefore) {
+            if (outcome.isFault() || outcome == Outcome.ABANDONED || outcome != Outcome.SUCCESS && !hasFailedBefore) {
                 latest = null;
             } else {
                 callsUntilTrial = 1;

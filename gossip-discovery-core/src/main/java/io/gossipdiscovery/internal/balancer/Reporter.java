@@ -2,9 +2,6 @@ package io.gossipdiscovery.internal.balancer;
 
 import io.gossipdiscovery.internal.balancer.BalancerEvent.Kind;
 import io.gossipdiscovery.routing.Failover;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,6 +11,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Describes a {@link Balancer} in snapshots and events. Nothing here affects a pick. */
 final class Reporter {
@@ -63,15 +61,15 @@ final class Reporter {
 
             add(Kind.OUTLIER_CLEARED, record, record.whyNoOutlier());
         } else if (!wasOutlier && record.detector.isOutlier()) {
-            record.outlier(instances.records())
-                    .ifPresent(it -> add(Kind.OUTLIER_FOUND, record, it.why()));
+            record.outlier(instances.records()).ifPresent(it -> add(Kind.OUTLIER_FOUND, record, it.why()));
         }
     }
 
     Snapshot snapshot(CallWindow window, long nowNanos) {
         Map<TrackedInstance, Double> shares = shares(nowNanos);
         Collection<TrackedInstance> all = instances.records();
-        double calls = all.stream().mapToDouble(it -> it.startedCalls.at(nowNanos)).sum();
+        double calls =
+                all.stream().mapToDouble(it -> it.startedCalls.at(nowNanos)).sum();
         Map<Target, Ejection> ejections = new HashMap<>();
         Map<Target, CallStatistics> statistics = new HashMap<>();
         for (TrackedInstance it : all) {
@@ -82,9 +80,9 @@ final class Reporter {
                 statistics.put(it.target, it.statistics(all, calls, nowNanos));
             }
         }
-        Set<Target> called = Set.copyOf(shares.keySet().stream().map(it -> it.target).toList());
-        return new Snapshot(
-                called, Map.copyOf(ejections), Map.copyOf(statistics), failover(shares));
+        Set<Target> called =
+                Set.copyOf(shares.keySet().stream().map(it -> it.target).toList());
+        return new Snapshot(called, Map.copyOf(ejections), Map.copyOf(statistics), failover(shares));
     }
 
     private Map<TrackedInstance, Double> shares(long nowNanos) {
@@ -96,13 +94,12 @@ final class Reporter {
         shares.forEach((it, share) -> sites.merge(it.candidate.site(), share, Double::sum));
         sites.remove("");
         // The application's routing rules may keep the calls with failing local instances.
-        if (sites.isEmpty()
-                || failoverSite.isEmpty()
-                        && calledWhileFailing != null
-                        && !calledWhileFailing.isGone) {
+        if (sites.isEmpty() || failoverSite.isEmpty() && calledWhileFailing != null && !calledWhileFailing.isGone) {
             return Optional.empty();
         }
-        long here = shares.keySet().stream().filter(it -> it.candidate.site().isEmpty()).count();
+        long here = shares.keySet().stream()
+                .filter(it -> it.candidate.site().isEmpty())
+                .count();
         return Optional.of(new Failover((int) here, sites));
     }
 }

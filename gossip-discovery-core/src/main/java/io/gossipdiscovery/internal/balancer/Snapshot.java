@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.balancer;
 
 import io.gossipdiscovery.routing.Failover;
-
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

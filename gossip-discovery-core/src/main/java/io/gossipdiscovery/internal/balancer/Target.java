@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.balancer;
 
 import io.gossipdiscovery.model.Instance;
-
 import java.util.Locale;
 
 /**

@@ -2,15 +2,13 @@ package io.gossipdiscovery.internal.balancer;
 
 import io.gossipdiscovery.internal.balancer.CallStatistics.Outlier;
 import io.gossipdiscovery.routing.Candidate;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The call statistics, health and connection state that a {@link Balancer} keeps for one service
@@ -52,7 +50,8 @@ final class TrackedInstance {
     volatile boolean isEjectionConfirmed;
 
     /** When the instance has last answered a call; null if it never has. */
-    @Nullable Long answeredNanos;
+    @Nullable
+    Long answeredNanos;
 
     /** When a call has last succeeded; null if none has. Any thread may read it. */
     volatile @Nullable Long succeededNanos;
@@ -80,8 +79,7 @@ final class TrackedInstance {
 
     private int slowBits;
 
-    TrackedInstance(
-            Target target, Candidate<?> candidate, SiblingBaseline group, DoubleSupplier random) {
+    TrackedInstance(Target target, Candidate<?> candidate, SiblingBaseline group, DoubleSupplier random) {
         this.target = target;
         this.candidate = candidate;
         this.group = group;
@@ -194,14 +192,18 @@ final class TrackedInstance {
                             Integer.bitCount(slowBits),
                             shownCalls,
                             text(group.slowNanos()),
-                            siblings.stream().mapToInt(it -> Integer.bitCount(it.slowBits)).sum(),
+                            siblings.stream()
+                                    .mapToInt(it -> Integer.bitCount(it.slowBits))
+                                    .sum(),
                             siblings.stream().mapToInt(it -> it.shownCalls).sum());
         }
         return "%d of its last %d calls got an error, a 4xx or a redirect; on the others, %d of %d"
                 .formatted(
                         Integer.bitCount(failedBits),
                         shownCalls,
-                        siblings.stream().mapToInt(it -> Integer.bitCount(it.failedBits)).sum(),
+                        siblings.stream()
+                                .mapToInt(it -> Integer.bitCount(it.failedBits))
+                                .sum(),
                         siblings.stream().mapToInt(it -> it.shownCalls).sum());
     }
 

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.balancer;
 
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.routing.Priority;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,8 +42,7 @@ final class TrafficSplit {
     }
 
     /** Returns the expected fraction of the calls for each instance that gets any. */
-    static <T> Map<TrackedInstance, Double> byInstance(
-            List<PriorityLevel<T>> levels, long nowNanos) {
+    static <T> Map<TrackedInstance, Double> byInstance(List<PriorityLevel<T>> levels, long nowNanos) {
         Map<TrackedInstance, Double> all = new LinkedHashMap<>();
         double[] shares = levels.isEmpty() ? new double[0] : of(levels, nowNanos);
         for (int i = 0; i < shares.length; i++) {
@@ -63,12 +61,9 @@ final class TrafficSplit {
      * another priority level gets the rest. Levels later in the failover order are tried first,
      * because the earlier ones are failing.
      */
-    private static void applySiteWeight(
-            List<? extends PriorityLevel<?>> levels, int from, double[] shares) {
+    private static void applySiteWeight(List<? extends PriorityLevel<?>> levels, int from, double[] shares) {
         PriorityLevel<?> drained = levels.get(from);
-        for (int step = 1;
-                step < shares.length && drained.siteWeight() < SiteLink.FULL_WEIGHT;
-                step++) {
+        for (int step = 1; step < shares.length && drained.siteWeight() < SiteLink.FULL_WEIGHT; step++) {
             int to = (from + step) % shares.length;
             PriorityLevel<?> level = levels.get(to);
             if (level.priority() != Priority.LAST_RESORT
@@ -89,10 +84,7 @@ final class TrafficSplit {
         if (shares[from] <= healthy) {
             return;
         }
-        double alike =
-                Math.max(
-                        HealthScore.RECOVERED_RATE,
-                        levels.get(from).failureRate() - CLEAR_DIFFERENCE);
+        double alike = Math.max(HealthScore.RECOVERED_RATE, levels.get(from).failureRate() - CLEAR_DIFFERENCE);
         for (int to = 0; to < shares.length && shares[from] > healthy; to++) {
             PriorityLevel<?> level = levels.get(to);
             if (level.priority() != Priority.LAST_RESORT
@@ -111,8 +103,7 @@ final class TrafficSplit {
      * Normally that is {@code own} itself. Another level is returned only if all instances of
      * {@code own} are failing and the other level has a clearly lower failure rate.
      */
-    static <T> PriorityLevel<T> substitute(
-            List<PriorityLevel<T>> levels, PriorityLevel<T> own, long nowNanos) {
+    static <T> PriorityLevel<T> substitute(List<PriorityLevel<T>> levels, PriorityLevel<T> own, long nowNanos) {
         PriorityLevel<T> best = own;
         if (own.health(nowNanos) == 0) {
             for (PriorityLevel<T> level : levels) {

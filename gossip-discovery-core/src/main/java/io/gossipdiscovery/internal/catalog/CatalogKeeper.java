@@ -9,9 +9,6 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.SiteLink;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the catalog of one node. Members, the time and the results of port checks go in; immutable
@@ -94,14 +92,13 @@ public final class CatalogKeeper {
     public CatalogSnapshot apply(Map<Address, @Nullable Member> changes, long nowNanos) {
         setTime(nowNanos);
         Set<String> services = new TreeSet<>();
-        changes.forEach(
-                (address, member) -> {
-                    Member before = registrations.memberAt(address);
-                    replying += countIfReplying(member) - countIfReplying(before);
-                    links.replace(before, member);
-                    services.addAll(registrations.replace(address, member));
-                    services.addAll(unconfirmed.servicesFrom(address));
-                });
+        changes.forEach((address, member) -> {
+            Member before = registrations.memberAt(address);
+            replying += countIfReplying(member) - countIfReplying(before);
+            links.replace(before, member);
+            services.addAll(registrations.replace(address, member));
+            services.addAll(unconfirmed.servicesFrom(address));
+        });
         services.forEach(this::relist);
         services.addAll(unconfirmed.endReplaced(changes.values()));
         publish(services);
@@ -120,8 +117,7 @@ public final class CatalogKeeper {
         }
         unconfirmed.update(service, before, now);
         listings.compute(
-                service,
-                (key, old) -> now.listed().isEmpty() && now.copies().isEmpty() ? null : now);
+                service, (key, old) -> now.listed().isEmpty() && now.copies().isEmpty() ? null : now);
     }
 
     /**
@@ -146,10 +142,7 @@ public final class CatalogKeeper {
     public OptionalLong waitNanos() {
         return checks.isIdle() && unconfirmed.isEmpty()
                 ? OptionalLong.empty()
-                : OptionalLong.of(
-                        ports.hasChanges()
-                                ? BATCH_NANOS
-                                : Math.max(BATCH_NANOS, checks.waitNanos()));
+                : OptionalLong.of(ports.hasChanges() ? BATCH_NANOS : Math.max(BATCH_NANOS, checks.waitNanos()));
     }
 
     /**
@@ -160,8 +153,7 @@ public final class CatalogKeeper {
         setTime(nowNanos);
         boolean isFresh = checks.end(check, result == Result.ACCEPTED || result == Result.STALLED);
         // A timeout says nothing about the port if this process was paused meanwhile.
-        boolean wasPaused =
-                nowNanos - check.startNanos() > 2 * PortCheckScheduler.TIMEOUT.toNanos();
+        boolean wasPaused = nowNanos - check.startNanos() > 2 * PortCheckScheduler.TIMEOUT.toNanos();
         Result evidence = result == Result.NO_REPLY && wasPaused ? Result.LOCAL_ERROR : result;
         return ports.checked(check.target(), evidence, isFresh, nowNanos);
     }
@@ -233,8 +225,7 @@ public final class CatalogKeeper {
     }
 
     private static boolean isLinked(Registration it, Map<String, SiteLink.State> sites) {
-        return it.instance.site().isPresent()
-                && sites.get(it.instance.site().get()) == SiteLink.State.LINKED;
+        return it.instance.site().isPresent() && sites.get(it.instance.site().get()) == SiteLink.State.LINKED;
     }
 
     private CatalogSnapshot.Service service(String name, Map<String, SiteLink.State> sites) {
@@ -248,8 +239,7 @@ public final class CatalogKeeper {
     }
 
     private CatalogEntry entry(Registration it, Map<String, SiteLink.State> sites) {
-        boolean isChecked =
-                (it.isUnconfirmed || needsCheck(it, sites)) && it.instance.canBeProbed();
+        boolean isChecked = (it.isUnconfirmed || needsCheck(it, sites)) && it.instance.canBeProbed();
         Verdict port = isChecked ? ports.verdict(it.target) : Verdict.UNKNOWN;
         return it.entry(Router.stateOf(it, isLinked(it, sites), port), port == Verdict.ANSWERING);
     }
@@ -271,14 +261,11 @@ public final class CatalogKeeper {
      * does.
      */
     private int contacts() {
-        boolean hasService =
-                Stream.ofNullable(self())
-                        .flatMap(it -> it.externalInstances().stream())
-                        .anyMatch(
-                                it ->
-                                        it.state() == ExternalState.ELSEWHERE
-                                                && !it.isDeregistered()
-                                                && it.instance().site().isEmpty());
+        boolean hasService = Stream.ofNullable(self())
+                .flatMap(it -> it.externalInstances().stream())
+                .anyMatch(it -> it.state() == ExternalState.ELSEWHERE
+                        && !it.isDeregistered()
+                        && it.instance().site().isEmpty());
         return peers() + (hasService ? 1 : 0);
     }
 }

@@ -9,11 +9,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.ServiceLane;
 import io.gossipdiscovery.model.ServiceName;
-
-import org.jspecify.annotations.Nullable;
-import org.pcollections.PSortedMap;
-import org.pcollections.TreePMap;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,14 +20,16 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
  * The catalog at one moment, indexed by the names under which callers ask. Immutable, so readers
  * need no lock. A list that has not changed is the same object as in the snapshot before.
  */
 public final class CatalogSnapshot implements Catalog {
-    private static final Lists NO_LISTS =
-            new Lists(List.of(), Map.of(), List.of(), List.of(), Map.of());
+    private static final Lists NO_LISTS = new Lists(List.of(), Map.of(), List.of(), List.of(), Map.of());
 
     /** A reader that is more versions behind than this has to compare all services. */
     private static final int MAX_VERSIONS = 16;
@@ -89,19 +86,14 @@ public final class CatalogSnapshot implements Catalog {
             List<CatalogEntry> here = new ArrayList<>(service.entries.size());
             Map<String, List<CatalogEntry>> found = new HashMap<>();
             for (CatalogEntry it : service.entries) {
-                (it.site().isEmpty()
-                                ? here
-                                : found.computeIfAbsent(it.site().get(), any -> new ArrayList<>()))
-                        .add(it);
+                (it.site().isEmpty() ? here : found.computeIfAbsent(it.site().get(), any -> new ArrayList<>())).add(it);
             }
             Map<String, List<CatalogEntry>> linked = new HashMap<>();
             List<CatalogEntry> all = new ArrayList<>();
             for (Site site : sites) {
                 List<CatalogEntry> entries = found.get(site.name());
                 if (entries != null) {
-                    linked.put(
-                            site.name(),
-                            reuse(entries, bySite.getOrDefault(site.name(), List.of())));
+                    linked.put(site.name(), reuse(entries, bySite.getOrDefault(site.name(), List.of())));
                     all.addAll(entries);
                 }
             }
@@ -169,10 +161,7 @@ public final class CatalogSnapshot implements Catalog {
             Lists before = byService.getOrDefault(it.getKey(), NO_LISTS);
             Lists after = before.next(it.getValue(), linked);
             if (!after.equals(before)) {
-                next =
-                        after.equals(NO_LISTS)
-                                ? next.minus(it.getKey())
-                                : next.plus(it.getKey(), after);
+                next = after.equals(NO_LISTS) ? next.minus(it.getKey()) : next.plus(it.getKey(), after);
                 hasSameImports &= after.imports == before.imports;
             }
         }
@@ -186,29 +175,18 @@ public final class CatalogSnapshot implements Catalog {
         }
         var log = changes.plus(version + 1, shared).minus(version + 1 - MAX_VERSIONS);
         return new CatalogSnapshot(
-                version + 1,
-                next,
-                nextLanes,
-                log,
-                reuse(nextSites, sites),
-                lastHome,
-                router,
-                lookups);
+                version + 1, next, nextLanes, log, reuse(nextSites, sites), lastHome, router, lookups);
     }
 
     private static PSortedMap<String, Map<String, List<CatalogEntry>>> with(
-            PSortedMap<String, Map<String, List<CatalogEntry>>> lanes,
-            ServiceLane key,
-            List<CatalogEntry> entries) {
+            PSortedMap<String, Map<String, List<CatalogEntry>>> lanes, ServiceLane key, List<CatalogEntry> entries) {
         Map<String, List<CatalogEntry>> before = lanes.getOrDefault(key.lane(), Map.of());
         if (entries.equals(before.getOrDefault(key.service(), List.of()))) {
             return lanes;
         }
         PSortedMap<String, List<CatalogEntry>> services = TreePMap.from(before);
         services =
-                entries.isEmpty()
-                        ? services.minus(key.service())
-                        : services.plus(key.service(), List.copyOf(entries));
+                entries.isEmpty() ? services.minus(key.service()) : services.plus(key.service(), List.copyOf(entries));
         return services.isEmpty() ? lanes.minus(key.lane()) : lanes.plus(key.lane(), services);
     }
 
@@ -222,7 +200,8 @@ public final class CatalogSnapshot implements Catalog {
 
     private static List<String> importsOf(Site site, Map<String, Lists> services) {
         return services.values().stream()
-                .flatMap(it -> it.bySite.getOrDefault(site.name(), List.of()).stream().limit(1))
+                .flatMap(it ->
+                        it.bySite.getOrDefault(site.name(), List.of()).stream().limit(1))
                 .map(it -> it.instance().qualifiedService())
                 .sorted(String.CASE_INSENSITIVE_ORDER)
                 .toList();
@@ -303,8 +282,7 @@ public final class CatalogSnapshot implements Catalog {
         }
         Lists plain = find(name.service());
         return plain.bySite.getOrDefault(
-                name.site().get(),
-                local.isEmpty() && name.site().equals(lastHome) ? plain.local : local);
+                name.site().get(), local.isEmpty() && name.site().equals(lastHome) ? plain.local : local);
     }
 
     @Override
@@ -314,9 +292,7 @@ public final class CatalogSnapshot implements Catalog {
 
     private Lists find(String service) {
         Lists exact = byService.get(service); // most callers use lower case
-        return exact != null
-                ? exact
-                : byService.getOrDefault(service.toLowerCase(Locale.ROOT), NO_LISTS);
+        return exact != null ? exact : byService.getOrDefault(service.toLowerCase(Locale.ROOT), NO_LISTS);
     }
 
     @Override
@@ -343,10 +319,10 @@ public final class CatalogSnapshot implements Catalog {
     public Optional<String> home() {
         return sites.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        SiteLinks.leading(
-                                        sites.stream().flatMap(it -> it.links().stream()).toList())
-                                .home());
+                : Optional.of(SiteLinks.leading(sites.stream()
+                                .flatMap(it -> it.links().stream())
+                                .toList())
+                        .home());
     }
 
     /**
@@ -354,7 +330,8 @@ public final class CatalogSnapshot implements Catalog {
      * self}, or null if there is none. An unconfirmed instance counts as a copy, so that it keeps
      * its version when this node takes it over.
      */
-    @Nullable ExternalInstance registeredByOthers(Instance.Key key, NodeId self) {
+    @Nullable
+    ExternalInstance registeredByOthers(Instance.Key key, NodeId self) {
         Lists lists = find(key.service());
         List<Registration> copies = lists.copies.get(key);
         if (copies != null) {
@@ -367,8 +344,7 @@ public final class CatalogSnapshot implements Catalog {
         for (CatalogEntry it : key.site().isEmpty() ? lists.local : lists.imports) {
             if (!it.isRegistered() && it.isExternal() && it.instance().key().equals(key)) {
                 CatalogEntry.External details = it.external().orElseThrow();
-                return new ExternalInstance(
-                        it.instance(), details.state(), details.version(), false);
+                return new ExternalInstance(it.instance(), details.state(), details.version(), false);
             }
         }
         return null;

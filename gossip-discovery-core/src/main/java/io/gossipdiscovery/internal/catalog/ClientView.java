@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.catalog;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ServiceName;
-
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;

@@ -5,11 +5,6 @@ import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-import org.pcollections.PSortedMap;
-import org.pcollections.TreePMap;
-
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -17,6 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
  * Tracks the instances that one node has registered or has deregistered on behalf of other
@@ -29,8 +27,7 @@ public final class LocalExternalInstances {
 
     private final ToIntFunction<ExternalInstance> size;
 
-    private PSortedMap<Instance.Key, ExternalInstance> byKey =
-            TreePMap.empty(ExternalInstance.ORDER);
+    private PSortedMap<Instance.Key, ExternalInstance> byKey = TreePMap.empty(ExternalInstance.ORDER);
 
     /** The time at which this node deregistered each instance, by instance key, oldest first. */
     private final Map<Instance.Key, Long> deregisteredNanos = new LinkedHashMap<>();
@@ -72,8 +69,7 @@ public final class LocalExternalInstances {
      *
      * @throws IllegalArgumentException if this node would register too many instances or bytes
      */
-    public boolean register(
-            Instance instance, ExternalState state, CatalogSnapshot catalog, NodeId self) {
+    public boolean register(Instance instance, ExternalState state, CatalogSnapshot catalog, NodeId self) {
         ExternalInstance mine = byKey.get(instance.key());
         ExternalInstance theirs = catalog.registeredByOthers(instance.key(), self);
         long version = Math.max(neededVersion(instance, mine), neededVersion(instance, theirs));
@@ -84,15 +80,8 @@ public final class LocalExternalInstances {
         boolean isReplaced = mine != null && !mine.isDeregistered();
         int count = byKey.size() - deregisteredNanos.size();
         int added = isReplaced ? 0 : 1;
-        int bytes =
-                registeredBytes
-                        + size.applyAsInt(next)
-                        - (mine != null && isReplaced ? size.applyAsInt(mine) : 0);
-        Limits.check(
-                "the list of external instances",
-                count + added,
-                "entries",
-                Limits.EXTERNAL_INSTANCES);
+        int bytes = registeredBytes + size.applyAsInt(next) - (mine != null && isReplaced ? size.applyAsInt(mine) : 0);
+        Limits.check("the list of external instances", count + added, "entries", Limits.EXTERNAL_INSTANCES);
         Limits.check(
                 "the list of external instances",
                 bytes,
@@ -135,21 +124,16 @@ public final class LocalExternalInstances {
      * Marks the instance as deregistered, which removes it from the catalogs of all nodes. This
      * works even if this node does not know the instance. Returns whether anything changed.
      */
-    public boolean deregister(
-            Instance.Key key, CatalogSnapshot catalog, NodeId self, long nowNanos) {
+    public boolean deregister(Instance.Key key, CatalogSnapshot catalog, NodeId self, long nowNanos) {
         ExternalInstance best = byKey.get(key);
         ExternalInstance theirs = catalog.registeredByOthers(key, self);
-        if (best == null
-                || theirs != null
-                        && theirs.version() >= best.version()
-                        && !theirs.isDeregistered()) {
+        if (best == null || theirs != null && theirs.version() >= best.version() && !theirs.isDeregistered()) {
             best = theirs;
         }
         if (best == null) {
             Instance unknown = Instance.of(key.service(), key.id(), "unknown", 0);
             if (key.site().isPresent()) {
-                unknown =
-                        unknown.withRemote(new Instance.Remote(key.site().get(), false, false, 0));
+                unknown = unknown.withRemote(new Instance.Remote(key.site().get(), false, false, 0));
             }
             best = new ExternalInstance(unknown, ExternalState.ELSEWHERE, 0, false);
         }
@@ -157,8 +141,7 @@ public final class LocalExternalInstances {
             return false;
         }
         Instance bare = best.instance().withMetadata(Map.of());
-        ExternalInstance tombstone =
-                new ExternalInstance(bare, best.state(), above(best.version()), true);
+        ExternalInstance tombstone = new ExternalInstance(bare, best.state(), above(best.version()), true);
         remove(key);
         byKey = byKey.plus(key, tombstone);
         deregisteredNanos.put(key, nowNanos);
@@ -189,11 +172,10 @@ public final class LocalExternalInstances {
 
     /** Drops the tombstones that are older than {@link #TOMBSTONE_TIME}. */
     public boolean expire(long nowNanos) {
-        List<Instance.Key> old =
-                deregisteredNanos.entrySet().stream()
-                        .takeWhile(it -> nowNanos - it.getValue() >= TOMBSTONE_TIME.toNanos())
-                        .map(Map.Entry::getKey)
-                        .toList();
+        List<Instance.Key> old = deregisteredNanos.entrySet().stream()
+                .takeWhile(it -> nowNanos - it.getValue() >= TOMBSTONE_TIME.toNanos())
+                .map(Map.Entry::getKey)
+                .toList();
         old.forEach(this::remove);
         return !old.isEmpty();
     }

@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.catalog;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -128,9 +127,7 @@ final class PortCheckResults {
             if (hasRefused || silences > 0) {
                 return hasRefused ? Verdict.REFUSED : Verdict.SILENT;
             }
-            return last == Result.ACCEPTED && isFresh && !isUntrusted
-                    ? Verdict.ANSWERING
-                    : Verdict.UNKNOWN;
+            return last == Result.ACCEPTED && isFresh && !isUntrusted ? Verdict.ANSWERING : Verdict.UNKNOWN;
         }
     }
 
@@ -253,8 +250,7 @@ final class PortCheckResults {
         if (port.isFailing) {
             (port.hasRefused ? site.refusing : site.silent).add(port);
         }
-        boolean mayBeFirewall =
-                (site.name.isPresent() || contacts == 0) && site.size >= MANY_REFUSALS;
+        boolean mayBeFirewall = (site.name.isPresent() || contacts == 0) && site.size >= MANY_REFUSALS;
         port.refusalFinalNanos = nowNanos + (mayBeFirewall ? REFUSAL_NANOS : 0);
     }
 

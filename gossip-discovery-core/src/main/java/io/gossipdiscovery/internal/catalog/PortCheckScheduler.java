@@ -6,9 +6,6 @@ import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.ServiceName;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when this node connects to a port in order to check it, both for the catalog's
@@ -84,12 +82,9 @@ public final class PortCheckScheduler {
      * The schedules whose next check waits for its time or for a free place, the urgent ones first.
      * Only {@link #plan} changes the fields by which it is sorted.
      */
-    private final NavigableSet<Schedule> queue =
-            new TreeSet<>(
-                    Comparator.comparing((Schedule it) -> !it.isUrgent)
-                            .thenComparing(
-                                    (one, other) -> Long.signum(one.dueNanos - other.dueNanos))
-                            .thenComparingLong(it -> it.number));
+    private final NavigableSet<Schedule> queue = new TreeSet<>(Comparator.comparing((Schedule it) -> !it.isUrgent)
+            .thenComparing((one, other) -> Long.signum(one.dueNanos - other.dueNanos))
+            .thenComparingLong(it -> it.number));
 
     /** The plain names of the services that the load balancers are calling, in lower case. */
     private Set<String> called = Set.of();
@@ -110,10 +105,7 @@ public final class PortCheckScheduler {
      *     known instances of the service. It must not block
      */
     public record NamedBalancer(
-            String service,
-            Balancer<?> balancer,
-            CheckListener checked,
-            BooleanSupplier hasFallenBack) {
+            String service, Balancer<?> balancer, CheckListener checked, BooleanSupplier hasFallenBack) {
         /** Describes a load balancer that ejects nothing, and so asks for no checks. */
         public NamedBalancer(String service, Balancer<?> balancer) {
             this(service, balancer, (check, failure) -> true, () -> false);
@@ -144,8 +136,7 @@ public final class PortCheckScheduler {
      *
      * @param node the node that ran the instance itself, or empty if the instance was external
      */
-    public record InstanceCheck(Instance instance, Optional<NodeId> node, long startNanos)
-            implements Check {
+    public record InstanceCheck(Instance instance, Optional<NodeId> node, long startNanos) implements Check {
         @Override
         public Target target() {
             return Target.of(instance);
@@ -153,8 +144,7 @@ public final class PortCheckScheduler {
     }
 
     /** The check that a load balancer has asked for. */
-    public record BalancerCheck(NamedBalancer source, CheckRequest request, long startNanos)
-            implements Check {
+    public record BalancerCheck(NamedBalancer source, CheckRequest request, long startNanos) implements Check {
         @Override
         public Target target() {
             return request.target();
@@ -176,7 +166,9 @@ public final class PortCheckScheduler {
         // A schedule is wanted either for instances of the catalog or for a request of a balancer.
         // If it has neither, it is only remembered.
         List<Registration> instances = List.of();
-        @Nullable CheckRequest request;
+
+        @Nullable
+        CheckRequest request;
 
         boolean isRunning;
         boolean isCalled;
@@ -243,17 +235,15 @@ public final class PortCheckScheduler {
     /** Gives a schedule its place in the queue, or takes it out if it needs no check now. */
     private void plan(Schedule it) {
         CheckRequest request = it.request;
-        boolean isCalled =
-                it.key.owner instanceof NamedBalancer source
-                        && request != null
-                        && source.balancer.window().isInUse(nowNanos);
+        boolean isCalled = it.key.owner instanceof NamedBalancer source
+                && request != null
+                && source.balancer.window().isInUse(nowNanos);
         boolean isNeeded = request != null;
         // An index avoids allocating an iterator in each sweep.
         for (int i = 0; i < it.instances.size(); i++) {
             Registration instance = it.instances.get(i);
             isCalled |= called.contains(instance.service());
-            isNeeded |=
-                    isCalled || !isMereSuspect(instance) || lookups.contains(instance.service());
+            isNeeded |= isCalled || !isMereSuspect(instance) || lookups.contains(instance.service());
         }
         boolean isQueued = isNeeded && !it.isRunning;
         boolean isUrgent = request != null && request.isUrgent();
@@ -282,15 +272,11 @@ public final class PortCheckScheduler {
      * @param peers the number of other nodes, which may be checking the same ports
      */
     void sweep(int peers) {
-        intervalNanos =
-                Math.min(
-                        FRESH_NANOS,
-                        INTERVAL_NANOS * Math.max(CHECKS_PER_SECOND, peers) / CHECKS_PER_SECOND);
-        called =
-                balancers.stream()
-                        .filter(it -> it.balancer.window().isInUse(nowNanos))
-                        .map(it -> ServiceName.parse(it.service).service().toLowerCase(Locale.ROOT))
-                        .collect(Collectors.toSet());
+        intervalNanos = Math.min(FRESH_NANOS, INTERVAL_NANOS * Math.max(CHECKS_PER_SECOND, peers) / CHECKS_PER_SECOND);
+        called = balancers.stream()
+                .filter(it -> it.balancer.window().isInUse(nowNanos))
+                .map(it -> ServiceName.parse(it.service).service().toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
         schedules.values().removeIf(this::mayForget);
         schedules.values().forEach(this::plan);
     }
@@ -313,8 +299,7 @@ public final class PortCheckScheduler {
     List<Check> start() {
         readBalancers();
         List<Check> started = new ArrayList<>();
-        while (hasDueCheck()
-                && running.size() < (queue.first().isUrgent ? MAX_RUNNING : MAX_RUNNING / 2)) {
+        while (hasDueCheck() && running.size() < (queue.first().isUrgent ? MAX_RUNNING : MAX_RUNNING / 2)) {
             Schedule it = queue.first();
             Check check = checkOf(it);
             running.put(check, it);
@@ -401,8 +386,6 @@ public final class PortCheckScheduler {
      * be called or looked up at any time.
      */
     long waitNanos() {
-        return queue.isEmpty()
-                ? INTERVAL_NANOS
-                : Math.min(INTERVAL_NANOS, queue.first().dueNanos - nowNanos);
+        return queue.isEmpty() ? INTERVAL_NANOS : Math.min(INTERVAL_NANOS, queue.first().dueNanos - nowNanos);
     }
 }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.catalog;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.model.ServiceName;
-
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

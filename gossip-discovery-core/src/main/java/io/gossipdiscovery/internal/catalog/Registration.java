@@ -8,11 +8,9 @@ import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one member says about one instance, which it either runs itself or registers for another
@@ -47,7 +45,8 @@ final class Registration {
         this.instance = instance;
         this.target = Target.of(instance);
         this.external = external;
-        this.service = external == null ? serviceOf(member, instance) : instance.key().service();
+        this.service =
+                external == null ? serviceOf(member, instance) : instance.key().service();
         // The state of a member says something only about the instances on its own machine.
         boolean sharesMachine = external == null || is(ExternalState.BESIDE);
         this.isSuspect = sharesMachine ? member.isUnresponsive() : is(ExternalState.UNREACHABLE);
@@ -90,8 +89,7 @@ final class Registration {
                 || entry.isRegistered() != isRegistered
                 || entry.isAnswering() != isAnswering) {
             Optional<CatalogEntry.External> details =
-                    Optional.ofNullable(external)
-                            .map(it -> new CatalogEntry.External(it.state(), it.version()));
+                    Optional.ofNullable(external).map(it -> new CatalogEntry.External(it.state(), it.version()));
             entry = new CatalogEntry(node, instance, state, isRegistered, isAnswering, details);
         }
         return entry;

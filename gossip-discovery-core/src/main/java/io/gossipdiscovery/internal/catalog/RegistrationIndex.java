@@ -7,9 +7,6 @@ import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -22,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the live members have registered, by service. It remembers nothing about the past. Service
@@ -29,12 +27,12 @@ import java.util.stream.Stream;
  */
 final class RegistrationIndex {
     /** Of several copies of an external instance, the catalog lists the one that sorts first. */
-    private static final Comparator<Registration> RANK =
-            Comparator.comparing((Registration it) -> -externalOf(it).version())
-                    .thenComparing(it -> externalOf(it).isDeregistered())
-                    .thenComparing(it -> it.isSuspect)
-                    .thenComparing(it -> externalOf(it).state())
-                    .thenComparing(it -> it.node);
+    private static final Comparator<Registration> RANK = Comparator.comparing(
+                    (Registration it) -> -externalOf(it).version())
+            .thenComparing(it -> externalOf(it).isDeregistered())
+            .thenComparing(it -> it.isSuspect)
+            .thenComparing(it -> externalOf(it).state())
+            .thenComparing(it -> it.node);
 
     private final Map<Address, Member> members = new HashMap<>();
 
@@ -54,7 +52,8 @@ final class RegistrationIndex {
     record Listing(List<Registration> listed, Map<Instance.Key, List<Registration>> copies) {}
 
     /** Returns the member at an address, whatever its status, or null if there is none. */
-    @Nullable Member memberAt(Address address) {
+    @Nullable
+    Member memberAt(Address address) {
         return members.get(address);
     }
 
@@ -79,7 +78,8 @@ final class RegistrationIndex {
     static List<Target> addressesOf(@Nullable Member member) {
         List<Target> all = new ArrayList<>();
         if (member != null && isReplying(member)) {
-            all.add(new Target(member.id().address().host(), member.id().address().port()));
+            all.add(new Target(
+                    member.id().address().host(), member.id().address().port()));
             ownInstances(member).forEach(it -> all.add(Target.of(it)));
         }
         return all;
@@ -94,11 +94,7 @@ final class RegistrationIndex {
     Set<String> replace(Address address, @Nullable Member member) {
         Member old = member == null ? members.remove(address) : members.put(address, member);
         addressesOf(member).forEach(it -> addressesInUse.merge(it, 1, Integer::sum));
-        addressesOf(old)
-                .forEach(
-                        it ->
-                                addressesInUse.computeIfPresent(
-                                        it, (key, n) -> n == 1 ? null : n - 1));
+        addressesOf(old).forEach(it -> addressesInUse.computeIfPresent(it, (key, n) -> n == 1 ? null : n - 1));
         Member was = old != null && old.isVisible() ? old : null;
         Member is = member != null && member.isVisible() ? member : null;
         Map<String, List<Registration>> changed = new TreeMap<>();
@@ -107,8 +103,7 @@ final class RegistrationIndex {
             for (Instance it : ownInstances(is)) {
                 add(changed.get(Registration.serviceOf(is, it)), is, it, null);
             }
-            is.externalInstances()
-                    .forEach(it -> add(changed.get(it.key().service()), is, it.instance(), it));
+            is.externalInstances().forEach(it -> add(changed.get(it.key().service()), is, it.instance(), it));
         }
         changed.forEach((service, latest) -> replace(service, address, latest));
         return changed.keySet();
@@ -130,8 +125,7 @@ final class RegistrationIndex {
         return all;
     }
 
-    private static void addAll(
-            List<String> all, Member member, List<Instance> own, List<ExternalInstance> external) {
+    private static void addAll(List<String> all, Member member, List<Instance> own, List<ExternalInstance> external) {
         own.forEach(it -> all.add(Registration.serviceOf(member, it)));
         external.forEach(it -> all.add(it.key().service()));
     }
@@ -150,9 +144,7 @@ final class RegistrationIndex {
         List<Registration> all = byService.computeIfAbsent(service, any -> new ArrayList<>());
         all.removeIf(it -> it.node.address().equals(address));
         if (!latest.isEmpty()) {
-            int missing =
-                    Collections.binarySearch(
-                            all, latest.get(0), Comparator.comparing(it -> it.node));
+            int missing = Collections.binarySearch(all, latest.get(0), Comparator.comparing(it -> it.node));
             all.addAll(-missing - 1, latest);
         } else if (all.isEmpty()) {
             byService.remove(service);
@@ -167,7 +159,8 @@ final class RegistrationIndex {
             if (it.external == null) {
                 listed.add(it);
             } else {
-                copies.computeIfAbsent(it.instance.key(), any -> new ArrayList<>(1)).add(it);
+                copies.computeIfAbsent(it.instance.key(), any -> new ArrayList<>(1))
+                        .add(it);
             }
         }
         if (!copies.isEmpty()) {
@@ -187,10 +180,7 @@ final class RegistrationIndex {
             all.sort(RANK);
             Instance it = all.get(0).instance;
             boolean isHidden =
-                    taken.contains(it.key())
-                            || it.site().isEmpty()
-                                    && it.port() != 0
-                                    && taken.contains(Target.of(it));
+                    taken.contains(it.key()) || it.site().isEmpty() && it.port() != 0 && taken.contains(Target.of(it));
             if (!isHidden && !externalOf(all.get(0)).isDeregistered()) {
                 own.add(all.get(0));
             }

@@ -28,7 +28,6 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Failover;
 import io.gossipdiscovery.routing.Priority;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -68,22 +67,8 @@ public final class Router {
     private static final int MAX_OUTDATED = 64;
 
     /** The rank of each state that makes an instance a last resort. The lowest gets calls first. */
-    private static final Map<InstanceState, Integer> LAST_RESORTS =
-            Map.of(
-                    FLAPPING,
-                    0,
-                    SUSPECT,
-                    1,
-                    DRAINING,
-                    2,
-                    DEAD,
-                    3,
-                    UNCONFIRMED,
-                    3,
-                    SITE_DISCONNECTED,
-                    4,
-                    SITE_DRAINED,
-                    5);
+    private static final Map<InstanceState, Integer> LAST_RESORTS = Map.of(
+            FLAPPING, 0, SUSPECT, 1, DRAINING, 2, DEAD, 3, UNCONFIRMED, 3, SITE_DISCONNECTED, 4, SITE_DRAINED, 5);
 
     private final Predicate<Instance> filter;
     private final boolean needsPort;
@@ -94,11 +79,7 @@ public final class Router {
     /** A selection, and the lists from which it was computed. */
     private record Cached(List<CatalogEntry> all, List<CatalogEntry> remote, Selection selection) {}
 
-    private Router(
-            Predicate<Instance> filter,
-            boolean needsPort,
-            boolean failsOver,
-            boolean recordsLookups) {
+    private Router(Predicate<Instance> filter, boolean needsPort, boolean failsOver, boolean recordsLookups) {
         this.filter = filter;
         this.needsPort = needsPort;
         this.failsOver = failsOver;
@@ -207,7 +188,8 @@ public final class Router {
     }
 
     private static int cacheLimit(Catalog catalog) {
-        int imported = catalog.sites().stream().mapToInt(it -> it.services().size()).sum();
+        int imported =
+                catalog.sites().stream().mapToInt(it -> it.services().size()).sum();
         return 2 * catalog.services().size() + imported + MAX_OUTDATED;
     }
 
@@ -219,18 +201,15 @@ public final class Router {
 
         List<Candidate<CatalogEntry>> candidates = new ArrayList<>();
         Set<CatalogEntry> promoted = promoted(here);
-        here.forEach(
-                (entry, state) ->
-                        add(candidates, entry, promoted.contains(entry) ? UP : state, ""));
+        here.forEach((entry, state) -> add(candidates, entry, promoted.contains(entry) ? UP : state, ""));
         elsewhere.forEach(
                 (entry, state) -> add(candidates, entry, state, entry.site().orElseThrow()));
 
         List<Candidate<CatalogEntry>> called = PriorityLevel.preferred(candidates, it -> it);
-        Optional<Failover> failover =
-                called.stream()
-                        .findFirst()
-                        .filter(it -> !it.site().isEmpty())
-                        .map(it -> new Failover(0, Map.of(it.site(), 1.0)));
+        Optional<Failover> failover = called.stream()
+                .findFirst()
+                .filter(it -> !it.site().isEmpty())
+                .map(it -> new Failover(0, Map.of(it.site(), 1.0)));
         return selectionOf(candidates, called, here, elsewhere, failover);
     }
 
@@ -261,13 +240,11 @@ public final class Router {
     private static Set<CatalogEntry> promoted(Map<CatalogEntry, InstanceState> states) {
         long healthy = states.values().stream().filter(UP::equals).count();
         Set<CatalogEntry> reserve = new HashSet<>();
-        states.forEach(
-                (entry, state) -> {
-                    if (state == FLAPPING
-                            || isAnswering(entry, state) && (healthy > 0 || state == UNCONFIRMED)) {
-                        reserve.add(entry);
-                    }
-                });
+        states.forEach((entry, state) -> {
+            if (state == FLAPPING || isAnswering(entry, state) && (healthy > 0 || state == UNCONFIRMED)) {
+                reserve.add(entry);
+            }
+        });
         return reserve.size() > healthy ? reserve : Set.of();
     }
 
@@ -276,10 +253,7 @@ public final class Router {
     }
 
     private static void add(
-            List<Candidate<CatalogEntry>> candidates,
-            CatalogEntry entry,
-            InstanceState state,
-            String site) {
+            List<Candidate<CatalogEntry>> candidates, CatalogEntry entry, InstanceState state, String site) {
         Candidate<CatalogEntry> candidate = candidateOf(entry, site);
         Integer rank = LAST_RESORTS.get(rankedAs(entry, state));
         if (rank != null) {
@@ -303,10 +277,7 @@ public final class Router {
                 Candidate.of(entry, Priority.HEALTHY).withProcess(process);
         if (!site.isEmpty()) {
             candidate =
-                    candidate
-                            .withPriority(Priority.STANDBY, 0)
-                            .withSite(site)
-                            .withSiteWeight(entry.siteWeight());
+                    candidate.withPriority(Priority.STANDBY, 0).withSite(site).withSiteWeight(entry.siteWeight());
         }
         return candidate;
     }
@@ -355,8 +326,7 @@ public final class Router {
      * Returns the state of an instance for one caller. What gossip knows about the node is more
      * serious than an ejection, and only an instance that is up counts as an outlier.
      */
-    public static InstanceState stateForCaller(
-            InstanceState state, boolean isEjected, boolean isOutlier) {
+    public static InstanceState stateForCaller(InstanceState state, boolean isEjected, boolean isOutlier) {
         if (isEjected && !state.mayHaveStopped() && state != FLAPPING) {
             return EJECTED;
         }

@@ -4,9 +4,6 @@ import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.SiteLink;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,6 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the link nodes report about the other sites: their order, and whether they are connected.
@@ -52,7 +50,8 @@ final class SiteLinks {
      * @param hasImports whether a node has left unconfirmed imports of a site behind
      */
     List<Site> sites(BiPredicate<NodeId, String> hasImports) {
-        Predicate<Site.Link> isNeeded = it -> hasImports.test(it.node(), it.report().site());
+        Predicate<Site.Link> isNeeded =
+                it -> hasImports.test(it.node(), it.report().site());
         gone.values().removeIf(all -> all.stream().noneMatch(isNeeded));
         if (live.isEmpty() && gone.isEmpty()) {
             return List.of();
@@ -62,8 +61,8 @@ final class SiteLinks {
         gone.values().stream().flatMap(List::stream).filter(isNeeded).forEach(links::add);
         Map<String, List<Site.Link>> bySite = new TreeMap<>();
         links.sort(Comparator.comparing(Site.Link::node));
-        links.forEach(
-                it -> bySite.computeIfAbsent(it.report().site(), any -> new ArrayList<>()).add(it));
+        links.forEach(it -> bySite.computeIfAbsent(it.report().site(), any -> new ArrayList<>())
+                .add(it));
         return bySite.entrySet().stream()
                 .map(it -> new Site(it.getKey(), it.getValue(), List.of()))
                 .sorted(Comparator.comparingInt(site -> leading(site.links()).order()))
@@ -85,25 +84,19 @@ final class SiteLinks {
      * site of the departed node and has been configured without this one.
      */
     boolean isTakenOver(NodeId departed, String site) {
-        List<String> served =
-                gone.getOrDefault(departed, List.of()).stream()
-                        .map(it -> it.report().site())
-                        .toList();
+        List<String> served = gone.getOrDefault(departed, List.of()).stream()
+                .map(it -> it.report().site())
+                .toList();
         return live.values().stream()
-                .anyMatch(
-                        links ->
-                                find(links, site::equals)
-                                        .map(
-                                                it ->
-                                                        it.state() == SiteLink.State.LINKED
-                                                                || it.state()
-                                                                        == SiteLink.State
-                                                                                .EXPORT_ONLY)
-                                        .orElseGet(
-                                                () -> find(links, served::contains).isPresent()));
+                .anyMatch(links -> find(links, site::equals)
+                        .map(it -> it.state() == SiteLink.State.LINKED || it.state() == SiteLink.State.EXPORT_ONLY)
+                        .orElseGet(() -> find(links, served::contains).isPresent()));
     }
 
     private static Optional<SiteLink> find(List<Site.Link> links, Predicate<String> site) {
-        return links.stream().map(Site.Link::report).filter(it -> site.test(it.site())).findAny();
+        return links.stream()
+                .map(Site.Link::report)
+                .filter(it -> site.test(it.site()))
+                .findAny();
     }
 }

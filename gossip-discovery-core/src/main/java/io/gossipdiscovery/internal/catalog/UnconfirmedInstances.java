@@ -9,9 +9,6 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,6 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when an instance has gone.
@@ -122,8 +120,7 @@ public final class UnconfirmedInstances {
     boolean hasImports(NodeId node, String site) {
         return rowsOf(byMember, node.address()).stream()
                 .map(it -> it.last)
-                .anyMatch(
-                        it -> it.node.equals(node) && it.instance.site().equals(Optional.of(site)));
+                .anyMatch(it -> it.node.equals(node) && it.instance.site().equals(Optional.of(site)));
     }
 
     /**
@@ -158,8 +155,7 @@ public final class UnconfirmedInstances {
         if (last.external == null) {
             // The instance shares its process with the node. If that has left, or another one has
             // its address, the instance has ended.
-            boolean isKnown =
-                    member != null && (member.isVisible() || member.status() == MemberStatus.LEFT);
+            boolean isKnown = member != null && (member.isVisible() || member.status() == MemberStatus.LEFT);
             // One that is out of service gets no calls, but it still rules out a fallback.
             InstanceStatus status = last.instance.status();
             return !isKnown
@@ -258,7 +254,6 @@ public final class UnconfirmedInstances {
     }
 
     private static <K> void remove(Map<K, List<Row>> index, K key, Row row) {
-        index.computeIfPresent(
-                key, (any, rows) -> rows.remove(row) && rows.isEmpty() ? null : rows);
+        index.computeIfPresent(key, (any, rows) -> rows.remove(row) && rows.isEmpty() ? null : rows);
     }
 }

@@ -28,7 +28,6 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -96,9 +95,7 @@ public final class NodeClient {
         private static final long serialVersionUID = 1L;
 
         private WrongKeyException() {
-            super(
-                    "the node uses another key or cluster name. Set the same security.key and"
-                            + " cluster here");
+            super("the node uses another key or cluster name. Set the same security.key and" + " cluster here");
         }
     }
 
@@ -110,12 +107,11 @@ public final class NodeClient {
         private static final long serialVersionUID = 1L;
 
         private WrongNodeException(Address asked, Address answering) {
-            super(
-                    "Asked "
-                            + asked
-                            + ", but the node "
-                            + answering
-                            + " answered. Use the address that a node advertises, and check what forwards this port");
+            super("Asked "
+                    + asked
+                    + ", but the node "
+                    + answering
+                    + " answered. Use the address that a node advertises, and check what forwards this port");
         }
     }
 
@@ -127,11 +123,10 @@ public final class NodeClient {
         private static final long serialVersionUID = 1L;
 
         private VersionConflictException(Address node, WireVersions theirs) {
-            super(
-                    "Cannot read the node at "
-                            + node
-                            + ": "
-                            + WireVersions.CURRENT.explainConflict(theirs, "this client"));
+            super("Cannot read the node at "
+                    + node
+                    + ": "
+                    + WireVersions.CURRENT.explainConflict(theirs, "this client"));
         }
     }
 
@@ -171,11 +166,9 @@ public final class NodeClient {
         Answer answer = ask(seed, new Message.ReadRequest(request.encode()));
         return decode(request, answer)
                 .catalog()
-                .without(
-                        it ->
-                                new InstanceHostValidator(it.node().address(), answer.here())
-                                        .problem(it.instance())
-                                        .isPresent());
+                .without(it -> new InstanceHostValidator(it.node().address(), answer.here())
+                        .problem(it.instance())
+                        .isPresent());
     }
 
     /**
@@ -308,8 +301,7 @@ public final class NodeClient {
         }
     }
 
-    private void send(Socket socket, NodeId self, Message message, EncryptionKey key)
-            throws IOException {
+    private void send(Socket socket, NodeId self, Message message, EncryptionKey key) throws IOException {
         PacketWriter writer = new PacketWriter(cluster, WireFormat.MAX_TCP_BYTES);
         writer.begin(self, WireFormat.ANY_GENERATION, message);
         ByteBuffer request;
@@ -352,8 +344,7 @@ public final class NodeClient {
         }
     }
 
-    private static ByteBuffer read(Socket socket, int length, long deadlineNanos)
-            throws IOException {
+    private static ByteBuffer read(Socket socket, int length, long deadlineNanos) throws IOException {
         byte[] bytes = new byte[length];
         for (int at = 0; at < length; ) {
             if (System.nanoTime() - deadlineNanos > 0) {

@@ -1,5 +1,12 @@
 package io.gossipdiscovery.internal.common;
 
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -10,14 +17,6 @@ import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 import org.slf4j.spi.LoggingEventAware;
 import org.slf4j.spi.LoggingEventBuilder;
-
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Provides loggers that never block their caller. Writing a log line blocks if the console's pipe
@@ -80,11 +79,10 @@ public final class BackgroundLog {
     }
 
     private static void write(LoggingEventBuilder line, String text) {
-        Runnable task =
-                () -> {
-                    line.log(text);
-                    reportDroppedLines();
-                };
+        Runnable task = () -> {
+            line.log(text);
+            reportDroppedLines();
+        };
         if (!offer(task)) {
             DROPPED_LINES.incrementAndGet();
         }
@@ -114,26 +112,19 @@ public final class BackgroundLog {
     }
 
     private static Executor newWriter() {
-        ThreadPoolExecutor writer =
-                new ThreadPoolExecutor(
-                        1,
-                        1,
-                        IDLE_MILLIS,
-                        TimeUnit.MILLISECONDS,
-                        new LinkedBlockingQueue<>(MAX_WAITING_LINES),
-                        task -> {
-                            Thread thread = new Thread(task, "gossip-log");
-                            thread.setDaemon(true);
-                            return thread;
-                        });
+        ThreadPoolExecutor writer = new ThreadPoolExecutor(
+                1, 1, IDLE_MILLIS, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(MAX_WAITING_LINES), task -> {
+                    Thread thread = new Thread(task, "gossip-log");
+                    thread.setDaemon(true);
+                    return thread;
+                });
         writer.allowCoreThreadTimeOut(true);
         return writer;
     }
 
     /** Formats each line at once, because its arguments may change, and writes it later. */
     @SuppressWarnings("serial")
-    private static final class QueueingLogger extends LegacyAbstractLogger
-            implements LoggingEventAware {
+    private static final class QueueingLogger extends LegacyAbstractLogger implements LoggingEventAware {
         private final Logger target;
 
         QueueingLogger(Logger target) {
@@ -148,23 +139,17 @@ public final class BackgroundLog {
                 String pattern,
                 Object @Nullable [] arguments,
                 @Nullable Throwable cause) {
-            write(
-                    target.atLevel(level).setCause(cause),
-                    MessageFormatter.basicArrayFormat(pattern, arguments));
+            write(target.atLevel(level).setCause(cause), MessageFormatter.basicArrayFormat(pattern, arguments));
         }
 
         /** Logs an event from SLF4J's fluent API, including its key-value pairs. */
         @Override
         public void log(LoggingEvent event) {
-            LoggingEventBuilder line =
-                    target.atLevel(event.getLevel()).setCause(event.getThrowable());
+            LoggingEventBuilder line = target.atLevel(event.getLevel()).setCause(event.getThrowable());
             if (event.getKeyValuePairs() != null) {
                 event.getKeyValuePairs().forEach(pair -> line.addKeyValue(pair.key, pair.value));
             }
-            write(
-                    line,
-                    MessageFormatter.basicArrayFormat(
-                            event.getMessage(), event.getArgumentArray()));
+            write(line, MessageFormatter.basicArrayFormat(event.getMessage(), event.getArgumentArray()));
         }
 
         @Override

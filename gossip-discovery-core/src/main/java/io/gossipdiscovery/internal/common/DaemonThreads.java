@@ -31,8 +31,7 @@ public final class DaemonThreads {
     /** Returns an executor with one thread, which the factory creates. */
     public static ScheduledThreadPoolExecutor scheduler(ThreadFactory threads) {
         ScheduledThreadPoolExecutor executor =
-                new ScheduledThreadPoolExecutor(
-                        1, threads, new ThreadPoolExecutor.DiscardPolicy()) {
+                new ScheduledThreadPoolExecutor(1, threads, new ThreadPoolExecutor.DiscardPolicy()) {
                     // The task is already in the queue when the start of the thread fails.
                     private final Runnable start = this::prestartCoreThread;
 

@@ -1,12 +1,11 @@
 package io.gossipdiscovery.internal.common;
 
-import org.jspecify.annotations.Nullable;
-
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Size limits for metadata and messages. A node ignores received metadata that exceeds them. */
 public final class Limits {
@@ -69,8 +68,7 @@ public final class Limits {
     public static final int PROBLEM_BYTES = 1_125;
 
     /** Maximum size of everything that a node announces, in bytes. It fits one TCP packet. */
-    public static final int NODE_METADATA_BYTES =
-            OWN_BYTES + EXTERNAL_BYTES + PROBLEM_BYTES + Long.BYTES;
+    public static final int NODE_METADATA_BYTES = OWN_BYTES + EXTERNAL_BYTES + PROBLEM_BYTES + Long.BYTES;
 
     /** Maximum payload size of an application event, request or response, in bytes. */
     public static final int PAYLOAD_BYTES = 64 * 1024;
@@ -126,8 +124,7 @@ public final class Limits {
     }
 
     /** Checks the entries against the size limits and returns a sorted, unmodifiable copy. */
-    public static SortedMap<String, String> checkMetadata(
-            String what, Map<String, String> entries) {
+    public static SortedMap<String, String> checkMetadata(String what, Map<String, String> entries) {
         if (entries.isEmpty()) {
             return Collections.emptySortedMap();
         }

@@ -15,8 +15,7 @@ public record ListChange<T>(List<T> before, List<T> after) {
         while (start < Math.min(beforeEnd, afterEnd) && before.get(start) == after.get(start)) {
             start++;
         }
-        while (start < Math.min(beforeEnd, afterEnd)
-                && before.get(beforeEnd - 1) == after.get(afterEnd - 1)) {
+        while (start < Math.min(beforeEnd, afterEnd) && before.get(beforeEnd - 1) == after.get(afterEnd - 1)) {
             beforeEnd--;
             afterEnd--;
         }

@@ -1,7 +1,5 @@
 package io.gossipdiscovery.internal.common;
 
-import org.slf4j.Logger;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.slf4j.Logger;
 
 /**
  * Reads a file of keys, tokens or certificates. Error messages omit both the contents and the name
@@ -41,8 +40,7 @@ public final class SecretFile {
      *     configures it
      * @param error creates the exception to throw from an error message
      */
-    public SecretFile(
-            String name, String description, Function<String, IllegalArgumentException> error) {
+    public SecretFile(String name, String description, Function<String, IllegalArgumentException> error) {
         this.name = name;
         this.description = description;
         this.error = error;
@@ -57,16 +55,12 @@ public final class SecretFile {
         try (InputStream in = Files.newInputStream(Path.of(name))) {
             byte[] bytes = in.readNBytes(MAX_BYTES);
             if (in.read() >= 0) {
-                throw error.apply(
-                        "Cannot read "
-                                + description
-                                + ", because it has more than 1 MiB. Correct its name.");
+                throw error.apply("Cannot read " + description + ", because it has more than 1 MiB. Correct its name.");
             }
             return new String(bytes, StandardCharsets.UTF_8);
         } catch (IOException | InvalidPathException e) {
-            throw error.apply(
-                    "Cannot read %s (%s). Create it, or correct its name."
-                            .formatted(description, e.getClass().getSimpleName()));
+            throw error.apply("Cannot read %s (%s). Create it, or correct its name."
+                    .formatted(description, e.getClass().getSimpleName()));
         }
     }
 
@@ -93,8 +87,7 @@ public final class SecretFile {
 
     private boolean isReadableByAll() {
         try {
-            return Files.getPosixFilePermissions(Path.of(name))
-                    .contains(PosixFilePermission.OTHERS_READ);
+            return Files.getPosixFilePermissions(Path.of(name)).contains(PosixFilePermission.OTHERS_READ);
         } catch (IOException | UnsupportedOperationException e) {
             return false;
         }

@@ -31,9 +31,8 @@ public final class SimilarNames {
         return known.stream()
                 .distinct()
                 .filter(name -> rank(typed, name) != NOT_SIMILAR)
-                .sorted(
-                        Comparator.comparingInt((String name) -> rank(typed, name))
-                                .thenComparing(Comparator.naturalOrder()))
+                .sorted(Comparator.comparingInt((String name) -> rank(typed, name))
+                        .thenComparing(Comparator.naturalOrder()))
                 .limit(MAX_NAMES)
                 .toList();
     }
@@ -76,10 +75,7 @@ public final class SimilarNames {
                 }
                 int wrong = errors[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
                 errors[i][j] = Math.min(wrong, 1 + Math.min(errors[i - 1][j], errors[i][j - 1]));
-                if (i > 1
-                        && j > 1
-                        && a.charAt(i - 1) == b.charAt(j - 2)
-                        && a.charAt(i - 2) == b.charAt(j - 1)) {
+                if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1)) {
                     errors[i][j] = Math.min(errors[i][j], errors[i - 2][j - 2] + 1);
                 }
             }

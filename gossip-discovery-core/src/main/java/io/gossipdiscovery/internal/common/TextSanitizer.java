@@ -1,8 +1,7 @@
 package io.gossipdiscovery.internal.common;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes text from another member safe for logs and terminals. Without this, the member could forge
@@ -49,8 +48,7 @@ public final class TextSanitizer {
                     Character.FORMAT,
                     Character.LINE_SEPARATOR,
                     Character.PARAGRAPH_SEPARATOR,
-                    Character.SURROGATE ->
-                    false;
+                    Character.SURROGATE -> false;
             default -> true;
         };
     }

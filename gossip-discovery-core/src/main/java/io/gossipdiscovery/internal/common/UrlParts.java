@@ -14,15 +14,13 @@ public final class UrlParts {
     private static final Pattern WORD = Pattern.compile("\\w[\\w.-]*");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9.-]+");
     private static final Pattern IPV6 = Pattern.compile("[0-9A-Fa-f.]*:[0-9A-Fa-f:.]*");
-    private static final Pattern IPV4 =
-            Pattern.compile("((0|[1-9]\\d{0,2})\\.){3}(0|[1-9]\\d{0,2})");
+    private static final Pattern IPV4 = Pattern.compile("((0|[1-9]\\d{0,2})\\.){3}(0|[1-9]\\d{0,2})");
 
     /**
      * Matches host names that end in a number, such as 2130706433 or 0177.0.0.1, which resolvers
      * interpret as IPv4 addresses.
      */
-    private static final Pattern ENDS_IN_NUMBER =
-            Pattern.compile("(.*\\.)?(\\d+|0[Xx]\\p{XDigit}*)\\.?");
+    private static final Pattern ENDS_IN_NUMBER = Pattern.compile("(.*\\.)?(\\d+|0[Xx]\\p{XDigit}*)\\.?");
 
     private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]*");
     private static final Pattern PORT = Pattern.compile("-1|\\d{1,5}");
@@ -57,13 +55,13 @@ public final class UrlParts {
             return isUriHost("[" + host + "]");
         }
         return isServiceName(host)
-                && (IPV4.matcher(host).matches() || !ENDS_IN_NUMBER.matcher(host).matches());
+                && (IPV4.matcher(host).matches()
+                        || !ENDS_IN_NUMBER.matcher(host).matches());
     }
 
     /** Returns whether the text can be the scheme of a network protocol (RFC 3986 §3.1). */
     public static boolean isScheme(String scheme) {
-        return SCHEME.matcher(scheme).matches()
-                && !LOCAL_SCHEMES.contains(scheme.toLowerCase(Locale.ROOT));
+        return SCHEME.matcher(scheme).matches() && !LOCAL_SCHEMES.contains(scheme.toLowerCase(Locale.ROOT));
     }
 
     /** Returns whether the text is a number from 0 to 65535, or -1 for no port. */

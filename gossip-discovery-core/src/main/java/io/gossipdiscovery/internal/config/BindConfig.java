@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.config;
 
 import io.gossipdiscovery.model.Address;
-
 import java.util.Objects;
 
 /**
@@ -10,8 +9,7 @@ import java.util.Objects;
  * <p>The {@code with} methods describe each value. If one is not allowed, they throw an {@link
  * IllegalArgumentException} that names the setting.
  */
-public record BindConfig(
-        String address, int firstPort, int lastPort, String advertisedAddress, int advertisedPort) {
+public record BindConfig(String address, int firstPort, int lastPort, String advertisedAddress, int advertisedPort) {
 
     public BindConfig {
         if (address == null || address.isBlank()) {
@@ -65,7 +63,8 @@ public record BindConfig(
      */
     public boolean isLoopback() {
         return Address.of(address, 1).isLoopback()
-                && (advertisedAddress.isBlank() || Address.of(advertisedAddress, 1).isLoopback());
+                && (advertisedAddress.isBlank()
+                        || Address.of(advertisedAddress, 1).isLoopback());
     }
 
     /** Returns the settings as the file for a bug report shows them. */

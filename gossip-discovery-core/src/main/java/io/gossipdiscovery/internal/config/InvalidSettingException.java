@@ -5,7 +5,8 @@ import java.io.Serial;
 /** Reports a value that is out of bounds, in a form that lets the starter name its property. */
 public final class InvalidSettingException extends IllegalArgumentException {
 
-    @Serial private static final long serialVersionUID = 1;
+    @Serial
+    private static final long serialVersionUID = 1;
 
     private final String setting;
 

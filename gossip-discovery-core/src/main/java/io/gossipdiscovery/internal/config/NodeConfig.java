@@ -12,7 +12,6 @@ import static io.gossipdiscovery.internal.config.Setting.SYNC_QUIET;
 
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.model.NodeMetadata;
-
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -45,11 +44,8 @@ public record NodeConfig(
         Map<Setting<?>, Object> tuning) {
 
     public NodeConfig {
-        if (cluster == null
-                || cluster.isBlank()
-                || Limits.utf8Length(cluster) > Limits.NAME_BYTES) {
-            throw new IllegalArgumentException(
-                    "cluster must be a name of 1 to " + Limits.NAME_BYTES + " bytes");
+        if (cluster == null || cluster.isBlank() || Limits.utf8Length(cluster) > Limits.NAME_BYTES) {
+            throw new IllegalArgumentException("cluster must be a name of 1 to " + Limits.NAME_BYTES + " bytes");
         }
         Objects.requireNonNull(bind, "bind");
         seeds = List.copyOf(seeds);
@@ -110,8 +106,7 @@ public record NodeConfig(
      * Default none.
      */
     public NodeConfig labels(Map<String, String> labels) {
-        return new NodeConfig(
-                cluster, bind, seeds, Limits.checkMetadata("labels", labels), security, tuning);
+        return new NodeConfig(cluster, bind, seeds, Limits.checkMetadata("labels", labels), security, tuning);
     }
 
     /** Sets where the node listens, and where others find it. */
@@ -184,11 +179,7 @@ public record NodeConfig(
         return new InvalidSettingException(
                 setting.toString(),
                 "must be at least %s%s (%s), but is %s"
-                        .formatted(
-                                factor,
-                                other,
-                                Setting.text(get(other)),
-                                Setting.text(get(setting))));
+                        .formatted(factor, other, Setting.text(get(other)), Setting.text(get(setting))));
     }
 
     /**

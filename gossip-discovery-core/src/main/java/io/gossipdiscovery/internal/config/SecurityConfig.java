@@ -17,12 +17,10 @@ public record SecurityConfig(SecurityMode mode, List<String> keys, String keyFil
         Objects.requireNonNull(keys, "security.key");
         Objects.requireNonNull(keyFile, "security.key-file");
         if (!keys.isEmpty() && !keyFile.isBlank()) {
-            throw new IllegalArgumentException(
-                    "security.key and security.key-file are both set: remove one");
+            throw new IllegalArgumentException("security.key and security.key-file are both set: remove one");
         }
         if (mode == SecurityMode.NONE && !(keys.isEmpty() && keyFile.isBlank())) {
-            throw new IllegalArgumentException(
-                    "security.mode is none, but a key is set: remove one of them");
+            throw new IllegalArgumentException("security.mode is none, but a key is set: remove one of them");
         }
         keys = List.copyOf(keys);
     }

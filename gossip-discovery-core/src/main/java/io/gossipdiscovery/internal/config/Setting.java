@@ -7,7 +7,6 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import io.gossipdiscovery.config.DisseminationMode;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,15 +66,13 @@ public final class Setting<T> {
      * How long a suspect has to reply if no other node confirms the suspicion, as a multiple of
      * {@link #SUSPICION_MINIMUM}.
      */
-    public static final Setting<Integer> SUSPICION_MAXIMUM_FACTOR =
-            between("suspicion.maximum-factor", 3, 1, 20);
+    public static final Setting<Integer> SUSPICION_MAXIMUM_FACTOR = between("suspicion.maximum-factor", 3, 1, 20);
 
     /**
      * How many nodes, besides the first, must report a suspicion before its timeout drops to the
      * minimum. Small clusters need fewer.
      */
-    public static final Setting<Integer> SUSPICION_CONFIRMATIONS =
-            between("suspicion.confirmations", 3, 0, 16);
+    public static final Setting<Integer> SUSPICION_CONFIRMATIONS = between("suspicion.confirmations", 3, 0, 16);
 
     /**
      * The timeout for a suspect that accepts connections but does not reply, and may only be
@@ -118,12 +115,10 @@ public final class Setting<T> {
      * number of copies of a suspicion or a refutation, and ⌈ln n⌉ plus twice this number of any
      * other rumor.
      */
-    public static final Setting<Integer> EXTRA_COPIES =
-            between("dissemination.extra-copies", 3, 1, 20);
+    public static final Setting<Integer> EXTRA_COPIES = between("dissemination.extra-copies", 3, 1, 20);
 
     /** The maximum size of a UDP packet. The default fits Ethernet and tunnels. */
-    public static final Setting<Integer> PACKET_BYTES =
-            between("dissemination.packet-bytes", 1400, 512, 1400);
+    public static final Setting<Integer> PACKET_BYTES = between("dissemination.packet-bytes", 1400, 512, 1400);
 
     /** Whether nodes push rumors, pull them, or both. */
     public static final Setting<DisseminationMode> DISSEMINATION_MODE =
@@ -137,8 +132,7 @@ public final class Setting<T> {
      * If a peer's member list differs, the node syncs with that peer once no new rumor has arrived
      * for this long. It should exceed the time that a rumor needs to spread.
      */
-    public static final Setting<Duration> SYNC_QUIET =
-            between("sync.quiet", ofMillis(300), ofMillis(10), ofMinutes(1));
+    public static final Setting<Duration> SYNC_QUIET = between("sync.quiet", ofMillis(300), ofMillis(10), ofMinutes(1));
 
     /** The minimum time between two syncs that a node starts. */
     public static final Setting<Duration> SYNC_INTERVAL =
@@ -181,17 +175,14 @@ public final class Setting<T> {
         ALL.add(this);
     }
 
-    private static <T extends Comparable<T>> Setting<T> between(
-            String name, T defaultValue, T minimum, T maximum) {
+    private static <T extends Comparable<T>> Setting<T> between(String name, T defaultValue, T minimum, T maximum) {
         return new Setting<>(name, defaultValue, it -> checkBetween(name, it, minimum, maximum));
     }
 
     static <T extends Comparable<T>> void checkBetween(String name, T value, T minimum, T maximum) {
         if (value.compareTo(minimum) < 0 || value.compareTo(maximum) > 0) {
             throw new InvalidSettingException(
-                    name,
-                    "must be %s to %s, but is %s"
-                            .formatted(text(minimum), text(maximum), text(value)));
+                    name, "must be %s to %s, but is %s".formatted(text(minimum), text(maximum), text(value)));
         }
     }
 

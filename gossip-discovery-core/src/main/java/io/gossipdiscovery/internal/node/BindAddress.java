@@ -17,10 +17,6 @@ import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -28,6 +24,8 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /** Validates a node's bind address, chooses the address that it advertises, and opens its port. */
 final class BindAddress {
@@ -58,15 +56,12 @@ final class BindAddress {
         address = literal("bind.address", bind.address());
         isGuess = address.isWildcard() && bind.advertisedAddress().isBlank();
         advertised =
-                bind.advertisedAddress().isBlank()
-                        ? address
-                        : literal("advertise.address", bind.advertisedAddress());
+                bind.advertisedAddress().isBlank() ? address : literal("advertise.address", bind.advertisedAddress());
         if (advertised.isWildcard() && !isGuess || advertised.inet().isMulticastAddress()) {
             throw failure(
                     BAD_ADDRESS,
                     null,
-                    "Other nodes cannot reach %s: set advertise.address to an IP address of this"
-                            + " machine",
+                    "Other nodes cannot reach %s: set advertise.address to an IP address of this" + " machine",
                     advertised.host());
         }
         SecurityConfig security = config.security();
@@ -90,21 +85,17 @@ final class BindAddress {
         Optional<Address> towardsSeed =
                 OwnAddresses.addressesTowards(Seeds.lookUp(seeds)).stream().findFirst();
         isFamilyFixed = towardsSeed.isPresent();
-        Address chosen =
-                towardsSeed
-                        .or(OwnAddresses::likeliestAddress)
-                        .orElseThrow(
-                                () ->
-                                        failure(
-                                                BAD_ADDRESS,
-                                                null,
-                                                "This machine has only loopback and link-local addresses, which other nodes cannot use: set advertise.address to the IP address at which they reach it"));
+        Address chosen = towardsSeed
+                .or(OwnAddresses::likeliestAddress)
+                .orElseThrow(
+                        () -> failure(
+                                BAD_ADDRESS,
+                                null,
+                                "This machine has only loopback and link-local addresses, which other nodes cannot use: set advertise.address to the IP address at which they reach it"));
         log.info(
                 "Other nodes reach this one at {} ({}). Set advertise.address to use another address",
                 chosen.host(),
-                towardsSeed.isPresent()
-                        ? "the route to its seeds"
-                        : "a guess, until it finds another node");
+                towardsSeed.isPresent() ? "the route to its seeds" : "a guess, until it finds another node");
         return chosen;
     }
 
@@ -230,12 +221,7 @@ final class BindAddress {
         try {
             return Address.of(text, 1);
         } catch (IllegalArgumentException e) {
-            throw failure(
-                    BAD_ADDRESS,
-                    e,
-                    "%s must be an IP address such as 10.0.0.7, but is '%s'",
-                    property,
-                    text);
+            throw failure(BAD_ADDRESS, e, "%s must be an IP address such as 10.0.0.7, but is '%s'", property, text);
         }
     }
 

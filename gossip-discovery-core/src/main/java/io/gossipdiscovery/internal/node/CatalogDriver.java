@@ -9,9 +9,6 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -19,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The only writer of a node's catalog and member list. It collects changes of members and results
@@ -165,8 +163,7 @@ public final class CatalogDriver implements MemberListener {
                 : own.withMetadata(own.metadata().orElseThrow().next(registered));
     }
 
-    public void checked(
-            PortCheckScheduler.InstanceCheck check, TcpProbe.Result result, long nowNanos) {
+    public void checked(PortCheckScheduler.InstanceCheck check, TcpProbe.Result result, long nowNanos) {
         if (keeper.checked(check, result, nowNanos)) {
             hasNews = true;
         }

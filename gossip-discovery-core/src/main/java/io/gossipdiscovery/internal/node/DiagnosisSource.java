@@ -14,9 +14,6 @@ import io.gossipdiscovery.internal.report.metrics.LocalCalls;
 import io.gossipdiscovery.messaging.QueryResponses;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects what the {@link Diagnoser} needs. It asks the members for their calls on demand, and
@@ -81,13 +79,12 @@ final class DiagnosisSource {
         if (canaries.size() == MAX_CANARIES && !canaries.containsKey(check)) {
             return Optional.empty();
         }
-        SharedResult.Fetch<CanaryCheck.Result> fetch =
-                canaries.computeIfAbsent(check, any -> new SharedResult<>(() -> run(check)))
-                        .get(now);
+        SharedResult.Fetch<CanaryCheck.Result> fetch = canaries.computeIfAbsent(
+                        check, any -> new SharedResult<>(() -> run(check)))
+                .get(now);
         return fetch.isPending(now)
                 ? Optional.empty()
-                : Optional.of(
-                        Objects.requireNonNullElse(fetch.now(), CanaryCheck.Result.NOT_ASKED));
+                : Optional.of(Objects.requireNonNullElse(fetch.now(), CanaryCheck.Result.NOT_ASKED));
     }
 
     private CompletableFuture<CanaryCheck.Result> run(CanaryCheck check) {
@@ -114,16 +111,13 @@ final class DiagnosisSource {
 
     private Diagnosis evaluate(CallSurvey survey) {
         Diagnosis result = survey.evaluate();
-        result.problems().stream()
-                .filter(it -> it.kind().isAboutCalls())
-                .forEach(node.history()::callsFail);
+        result.problems().stream().filter(it -> it.kind().isAboutCalls()).forEach(node.history()::callsFail);
         return result;
     }
 
     private CompletableFuture<CallSurvey> survey(Predicate<Member> isRequired) {
         Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
-        CallSurvey survey =
-                new CallSurvey(node.view().members(), node.view().catalog(), isRequired, now);
+        CallSurvey survey = new CallSurvey(node.view().members(), node.view().catalog(), isRequired, now);
         Set<NodeId> asked = survey.toAsk().stream().map(Member::id).collect(Collectors.toSet());
 
         return node.messaging()
@@ -133,11 +127,10 @@ final class DiagnosisSource {
                         it -> asked.contains(it.id()),
                         (member, bytes) -> {},
                         SharedResult.QUERY_TIMEOUT)
-                .thenApply(
-                        responses -> {
-                            survey.toAsk().forEach(it -> add(survey, it, responses));
-                            return survey;
-                        });
+                .thenApply(responses -> {
+                    survey.toAsk().forEach(it -> add(survey, it, responses));
+                    return survey;
+                });
     }
 
     private static void add(CallSurvey survey, Member member, QueryResponses responses) {
@@ -145,12 +138,10 @@ final class DiagnosisSource {
         if (bytes != null) {
             new ReadOnlyRequest.Calls(survey.phase())
                     .decodeResponse(bytes)
-                    .ifPresentOrElse(
-                            it -> survey.add(member, it), () -> survey.add(member, Gap.INVALID));
+                    .ifPresentOrElse(it -> survey.add(member, it), () -> survey.add(member, Gap.INVALID));
         } else {
             // An earlier release responds that it has no handler for the query.
-            survey.add(
-                    member, responses.missing().contains(member.id()) ? Gap.SILENT : Gap.TOO_OLD);
+            survey.add(member, responses.missing().contains(member.id()) ? Gap.SILENT : Gap.TOO_OLD);
         }
     }
 }

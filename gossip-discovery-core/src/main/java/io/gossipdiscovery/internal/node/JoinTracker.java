@@ -5,7 +5,6 @@ import io.gossipdiscovery.diagnostics.JoinStatus.State;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
-
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -28,10 +27,7 @@ public final class JoinTracker {
      * @param members supplies the members that the application sees, this node first
      * @param hasConfiguredSeeds whether the settings name seeds. Further seed sources do not count
      */
-    public JoinTracker(
-            Supplier<List<Member>> members,
-            Supplier<List<SeedLookup>> seeds,
-            boolean hasConfiguredSeeds) {
+    public JoinTracker(Supplier<List<Member>> members, Supplier<List<SeedLookup>> seeds, boolean hasConfiguredSeeds) {
         this.members = members;
         this.seeds = seeds;
         this.hasConfiguredSeeds = hasConfiguredSeeds;
@@ -62,23 +58,23 @@ public final class JoinTracker {
         }
         Address self = known.get(0).id().address();
         List<SeedLookup> lookups = seeds.get();
-        boolean isAlone =
-                state != State.JOINING
-                        && hasNoOtherSeed(lookups, self)
-                        && known.stream().skip(1).noneMatch(it -> it.status().isLive());
-        boolean lacksSeed =
-                !self.isLoopback() && lookups.stream().anyMatch(it -> isMissing(it, known));
+        boolean isAlone = state != State.JOINING
+                && hasNoOtherSeed(lookups, self)
+                && known.stream().skip(1).noneMatch(it -> it.status().isLive());
+        boolean lacksSeed = !self.isLoopback() && lookups.stream().anyMatch(it -> isMissing(it, known));
         return new JoinStatus(isAlone ? State.ALONE : state, lacksSeed);
     }
 
     /** If none of the configured seeds has an address, one of them may still appear. */
     private boolean hasNoOtherSeed(List<SeedLookup> lookups, Address self) {
-        List<Address> found = lookups.stream().flatMap(it -> it.addresses().stream()).toList();
+        List<Address> found =
+                lookups.stream().flatMap(it -> it.addresses().stream()).toList();
         return found.isEmpty() ? !hasConfiguredSeeds : found.stream().allMatch(self::equals);
     }
 
     private static boolean isMissing(SeedLookup seed, List<Member> members) {
-        return seed.addresses().isEmpty() || !seed.missing(it -> isLive(it, members)).isEmpty();
+        return seed.addresses().isEmpty()
+                || !seed.missing(it -> isLive(it, members)).isEmpty();
     }
 
     private static boolean isLive(Address address, List<Member> members) {

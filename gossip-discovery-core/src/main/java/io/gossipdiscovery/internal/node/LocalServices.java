@@ -15,7 +15,6 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
-
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -112,8 +111,7 @@ public final class LocalServices {
         for (Instance instance : added) {
             if (instance.remote().isPresent()) {
                 throw new IllegalArgumentException(
-                        instance.name()
-                                + " runs in another site, so it can only be an external instance");
+                        instance.name() + " runs in another site, so it can only be an external instance");
             }
             checkHosts(instance);
         }
@@ -160,12 +158,10 @@ public final class LocalServices {
     }
 
     /** Applies and publishes the removals and additions. Returns whether anything changed. */
-    private synchronized boolean update(
-            Collection<Instance.Key> removed, Collection<Instance> added) {
+    private synchronized boolean update(Collection<Instance.Key> removed, Collection<Instance> added) {
         Map<Instance.Key, Instance> next = new LinkedHashMap<>(byKey);
         next.keySet().removeAll(removed);
-        added.forEach(
-                it -> next.put(it.key(), formerHosts.contains(it.host()) ? it.withHost(host) : it));
+        added.forEach(it -> next.put(it.key(), formerHosts.contains(it.host()) ? it.withHost(host) : it));
         if (List.copyOf(next.values()).equals(instances())) {
             return false;
         }
@@ -184,15 +180,13 @@ public final class LocalServices {
         boolean isStuck = !lastShown.isDone();
         CompletableFuture<Void> shown = new CompletableFuture<>();
         ProtocolRuntime runtime = supervisor.runtime();
-        boolean isQueued =
-                runtime.command(
-                        (swim, now) -> {
-                            try {
-                                view.driver().setRegistered(instances(), now);
-                            } finally {
-                                shown.complete(null);
-                            }
-                        });
+        boolean isQueued = runtime.command((swim, now) -> {
+            try {
+                view.driver().setRegistered(instances(), now);
+            } finally {
+                shown.complete(null);
+            }
+        });
         if (isQueued && !isStuck && !runtime.eventLoop().isCurrentThread()) {
             lastShown = shown;
             Node.await(shown);
@@ -221,23 +215,18 @@ public final class LocalServices {
         }
         boolean isQueued = false;
         try {
-            isQueued =
-                    supervisor.command(
-                            (swim, now) -> {
-                                isPublishing.set(false);
-                                // Read the links to other sites before the instances. Another
-                                // thread may be adding a site's instances and then marking its link
-                                // as LINKED. Reading in the opposite order could publish LINKED
-                                // without those instances.
-                                List<SiteLink> linksNow = links;
-                                swim.setRecords(
-                                        now,
-                                        encoder.encode(
-                                                instances(),
-                                                externalInstances.announced(),
-                                                linksNow,
-                                                List.copyOf(problems.values())));
-                            });
+            isQueued = supervisor.command((swim, now) -> {
+                isPublishing.set(false);
+                // Read the links to other sites before the instances. Another
+                // thread may be adding a site's instances and then marking its link
+                // as LINKED. Reading in the opposite order could publish LINKED
+                // without those instances.
+                List<SiteLink> linksNow = links;
+                swim.setRecords(
+                        now,
+                        encoder.encode(
+                                instances(), externalInstances.announced(), linksNow, List.copyOf(problems.values())));
+            });
         } finally {
             if (!isQueued) {
                 isPublishing.set(false);
@@ -273,8 +262,7 @@ public final class LocalServices {
         private static final long EXPIRY_SECONDS = 10;
 
         private final ScheduledExecutorService background;
-        private final LocalExternalInstances registered =
-                new LocalExternalInstances(RecordCodec::size);
+        private final LocalExternalInstances registered = new LocalExternalInstances(RecordCodec::size);
 
         /**
          * The result of the latest complete change, which the event loop reads without the lock.

@@ -12,10 +12,6 @@ import io.gossipdiscovery.messaging.QueryResponses;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +22,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /** Passes events, queries and responses from the event loop to the threads of the application. */
 final class MessageHandlers implements SwimListener {
@@ -85,8 +83,7 @@ final class MessageHandlers implements SwimListener {
      * slow handler does not delay the others.
      */
     Subscription respond(String name, Function<byte[], byte @Nullable []> function) {
-        Handler handler =
-                new Handler(function, new CallbackQueue(new SerialExecutor(threads.callbacks())));
+        Handler handler = new Handler(function, new CallbackQueue(new SerialExecutor(threads.callbacks())));
         handlers.put(name, handler);
         return () -> handlers.remove(name, handler);
     }
@@ -123,12 +120,10 @@ final class MessageHandlers implements SwimListener {
     synchronized CompletableFuture<QueryResponses> expectResponses(
             long sequence, BiConsumer<NodeId, byte[]> onResponse) {
         if (openQueries.size() >= MAX_OPEN_QUERIES) {
-            throw new IllegalStateException(
-                    "More than " + MAX_OPEN_QUERIES + " queries wait for responses");
+            throw new IllegalStateException("More than " + MAX_OPEN_QUERIES + " queries wait for responses");
         }
         if (unfinishedQueries.get() >= MAX_UNFINISHED_QUERIES) {
-            throw new IllegalStateException(
-                    "The application is still handling the responses to earlier queries");
+            throw new IllegalStateException("The application is still handling the responses to earlier queries");
         }
         OpenQuery query = new OpenQuery(onResponse);
         openQueries.put(sequence, query);
@@ -141,9 +136,7 @@ final class MessageHandlers implements SwimListener {
         OpenQuery query = openQueries.get(sequence);
         if (query != null && payload != null) {
             query.responses.put(member, payload);
-            query.callbacks =
-                    query.callbacks.thenRunAsync(
-                            () -> query.pass(member, payload), threads.futures());
+            query.callbacks = query.callbacks.thenRunAsync(() -> query.pass(member, payload), threads.futures());
         }
     }
 
@@ -182,8 +175,7 @@ final class MessageHandlers implements SwimListener {
         private final CompletableFuture<QueryResponses> result = new CompletableFuture<>();
 
         /** Completes when {@link #onResponse} has handled all responses so far. */
-        private volatile CompletableFuture<Void> callbacks =
-                CompletableFuture.completedFuture(null);
+        private volatile CompletableFuture<Void> callbacks = CompletableFuture.completedFuture(null);
 
         private OpenQuery(BiConsumer<NodeId, byte[]> onResponse) {
             this.onResponse = onResponse;

@@ -7,7 +7,6 @@ import io.gossipdiscovery.internal.transport.SocketTransport;
 import io.gossipdiscovery.internal.transport.TcpLimits;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.Transport;
-
 import java.io.IOException;
 import java.net.InetAddress;
 
@@ -28,12 +27,8 @@ public interface Network {
     Transport bind(EventLoopThread eventLoop, InetAddress ip, int port) throws IOException;
 
     /** Starts a check by opening a TCP connection to the port of an instance. Event loop only. */
-    default void probe(
-            PortCheckScheduler.Check check,
-            PortProbe.Threads threads,
-            PortProbe.Listener listener) {
-        PortProbe probe =
-                new PortProbe(check.target().host(), check.target().port(), threads, listener);
+    default void probe(PortCheckScheduler.Check check, PortProbe.Threads threads, PortProbe.Listener listener) {
+        PortProbe probe = new PortProbe(check.target().host(), check.target().port(), threads, listener);
         if (check instanceof PortCheckScheduler.InstanceCheck it) {
             probe.checkProgram(it.instance().secure(), PortCheckScheduler.TIMEOUT);
         } else {

@@ -30,10 +30,6 @@ import io.gossipdiscovery.messaging.Messaging;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Visibility;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -50,6 +46,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * Wires together the components of a node, and starts and stops them in order. Thread-safe.
@@ -139,8 +137,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         cipher = new PacketCipher(config.cluster(), keySource.read(), random);
         keyWarnings = new KeyWarnings(log);
         view = new NodeView(self, threads, network, this::newest);
-        history =
-                new History(self, CLOCK, eventLoop.counters()::bytes, new ClusterEventLogger(log));
+        history = new History(self, CLOCK, eventLoop.counters()::bytes, new ClusterEventLogger(log));
         view.recordWith(history::catalogChanged);
         warnings = new WarningLogger(view, !seeds.answers().isEmpty());
         problems = new ProblemMonitor(view.driver(), history, view::notifyWatchers);
@@ -150,28 +147,17 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         newest = newRuntime(self, eventLoop, transport);
         supervisor = new Supervisor(newest, this);
         messageHandlers = new MessageHandlers(threads, this::respond);
-        services =
-                new LocalServices(
-                        config.labels(), supervisor, this::isActive, view, threads.background());
+        services = new LocalServices(config.labels(), supervisor, this::isActive, view, threads.background());
         waits = new VisibilityFutures(supervisor, threads.futures());
         messaging = new NodeMessaging(supervisor, view, threads, messageHandlers, this::isActive);
         this.listeners.addAll(
-                List.of(
-                        counters(),
-                        view,
-                        view.driver(),
-                        history,
-                        warnings,
-                        messageHandlers,
-                        waits,
-                        this));
+                List.of(counters(), view, view.driver(), history, warnings, messageHandlers, waits, this));
         this.listeners.add(new DroppedInstanceLogger(log, CLOCK));
         this.listeners.add(peerSearch.versionConflicts());
         this.listeners.addAll(listeners);
     }
 
-    public static Node start(
-            NodeConfig config, Seeds seeds, Network network, List<SwimListener> listeners) {
+    public static Node start(NodeConfig config, Seeds seeds, Network network, List<SwimListener> listeners) {
         BindAddress bind = new BindAddress(config.checked());
         EventLoopThread eventLoop = BindAddress.openEventLoop();
         try {
@@ -185,8 +171,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     }
 
     private void begin() {
-        messageHandlers.respond(
-                ReadOnlyRequestHandler.QUERY, query -> ReadOnlyRequestHandler.settingsAnswer(this));
+        messageHandlers.respond(ReadOnlyRequestHandler.QUERY, query -> ReadOnlyRequestHandler.settingsAnswer(this));
         messageHandlers.respond(DiagnosisSource.QUERY, diagnosis::answer);
         supervisor.start();
         await(started);
@@ -216,8 +201,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         // repeat its request, so this method will be called again.
         if (!firstPeer.isDone() && addressCheck.isDone()) {
             addressCheck =
-                    CompletableFuture.runAsync(
-                            () -> reconsiderAddress(List.of(from), false), threads.background());
+                    CompletableFuture.runAsync(() -> reconsiderAddress(List.of(from), false), threads.background());
         }
     }
 
@@ -227,7 +211,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
      */
     private void firstPeerFound() {
         List<Address> others = new ArrayList<>(peerSearch.addresses());
-        List<Address> peers = view.members().stream().skip(1).map(it -> it.id().address()).toList();
+        List<Address> peers =
+                view.members().stream().skip(1).map(it -> it.id().address()).toList();
         if (peers.stream().anyMatch(others::contains)) {
             // This node advertises the local address through which it reaches "others". Since one
             // seed has answered, drop the remote seeds that have not, because the routes to them
@@ -252,8 +237,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         return NodeId.of(bind.advertised(transport.port()), CLOCK.instant(), random.nextInt());
     }
 
-    private ProtocolRuntime newRuntime(
-            NodeId self, EventLoopThread eventLoop, Transport transport) {
+    private ProtocolRuntime newRuntime(NodeId self, EventLoopThread eventLoop, Transport transport) {
         eventLoop.rename("gossip-" + transport.port());
         eventLoop.firstFailure().thenAccept(WarningLogger::logFailure);
         Transport encrypted = new EncryptedTransport(transport, cipher, keyWarnings);
@@ -268,7 +252,8 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         services.stopWaiting();
         EventLoopThread eventLoop = EventLoopThread.open(counters());
         try {
-            Transport transport = bind.bindAgain(network, eventLoop, failed.transport().port());
+            Transport transport =
+                    bind.bindAgain(network, eventLoop, failed.transport().port());
             NodeId self = newId(transport);
             services.moveTo(self.address());
             ProtocolRuntime next = newRuntime(self, eventLoop, transport);
@@ -340,17 +325,14 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         KeyRing ring = cipher.keys();
         List<EncryptionKey> keys = ring.keys();
         boolean hasKey = !keys.equals(List.of(EncryptionKey.PLAIN));
-        List<Address> withoutLastKey =
-                view.members().stream()
-                        .filter(member -> hasKey && member.status().isLive())
-                        .map(member -> member.id().address())
-                        .filter(address -> !address.equals(view.self().address()))
-                        .filter(address -> !cipher.hasSameKeys(address))
-                        .toList();
+        List<Address> withoutLastKey = view.members().stream()
+                .filter(member -> hasKey && member.status().isLive())
+                .map(member -> member.id().address())
+                .filter(address -> !address.equals(view.self().address()))
+                .filter(address -> !cipher.hasSameKeys(address))
+                .toList();
         return new EncryptionStatus(
-                keys.stream().map(EncryptionKey::toString).toList(),
-                withoutLastKey,
-                keySource.isUnprotected(ring));
+                keys.stream().map(EncryptionKey::toString).toList(), withoutLastKey, keySource.isUnprotected(ring));
     }
 
     public boolean isRunning() {
@@ -398,8 +380,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
             if (!supervisor.command((swim, now) -> swim.leave(now, waitNanos))) {
                 leaveSent.complete(null);
             }
-            threads.background()
-                    .schedule(() -> leaveSent.complete(null), graceNanos, TimeUnit.NANOSECONDS);
+            threads.background().schedule(() -> leaveSent.complete(null), graceNanos, TimeUnit.NANOSECONDS);
             leaveSent.thenRun(() -> threads.runInNewThread(this::close));
         }
         return closed.copy();
@@ -434,11 +415,10 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
     public void leaveCompleted() {
         // Send the queued packets from a separate task. This method is called by the protocol, and
         // flush() may call back into the protocol, which is not reentrant.
-        supervisor.command(
-                (swim, now) -> {
-                    supervisor.runtime().transport().flush();
-                    leaveSent.complete(null);
-                });
+        supervisor.command((swim, now) -> {
+            supervisor.runtime().transport().flush();
+            leaveSent.complete(null);
+        });
     }
 
     @Override

@@ -24,7 +24,6 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,8 +43,7 @@ import java.util.function.Supplier;
 public final class NodeDiagnostics implements Diagnostics {
     private final Node node;
     private final Seeds seeds;
-    private final SharedResult<SettingsComparison> settings =
-            new SharedResult<>(this::askForSettings);
+    private final SharedResult<SettingsComparison> settings = new SharedResult<>(this::askForSettings);
     private volatile Consumer<NamedBalancer> onBalancer = any -> {};
 
     NodeDiagnostics(Node node, Seeds seeds) {
@@ -149,10 +147,7 @@ public final class NodeDiagnostics implements Diagnostics {
      * @param owner the node that registers the instance
      */
     public void reportUnreachable(NodeId owner, Instance instance) {
-        node.supervisor()
-                .command(
-                        (swim, now) ->
-                                swim.sendUnreachable(now, owner, instance.host(), instance.port()));
+        node.supervisor().command((swim, now) -> swim.sendUnreachable(now, owner, instance.host(), instance.port()));
     }
 
     /** Returns this node's key ids and the members that lag behind in a key rotation. */

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.common.DaemonThreads;
-
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -148,13 +147,11 @@ final class NodeExecutors {
 
     private ThreadPoolExecutor growingPool(String name) {
         return DaemonThreads.withoutQueue(
-                task -> new NodeThread(this, task, "gossip-" + name + "-" + port),
-                Integer.MAX_VALUE);
+                task -> new NodeThread(this, task, "gossip-" + name + "-" + port), Integer.MAX_VALUE);
     }
 
     private ScheduledThreadPoolExecutor executor(String name) {
-        ScheduledThreadPoolExecutor executor =
-                DaemonThreads.scheduler(task -> new NodeThread(this, task, name));
+        ScheduledThreadPoolExecutor executor = DaemonThreads.scheduler(task -> new NodeThread(this, task, name));
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         return executor;
     }

@@ -16,9 +16,6 @@ import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -31,6 +28,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@link Messaging}. It validates the application's events and queries, applies size and
@@ -101,19 +99,16 @@ final class NodeMessaging implements Messaging {
         int bytes = Publisher.backlogBytesOf(name, payload);
         checkActive();
         if (unconfirmedBytes() + bytes > Publisher.MAX_BACKLOG_BYTES) {
-            throw new IllegalStateException(
-                    "Members have not confirmed the last "
-                            + Publisher.MAX_BACKLOG_BYTES
-                            + " bytes of events yet. Publish fewer or smaller events, or try again later");
+            throw new IllegalStateException("Members have not confirmed the last "
+                    + Publisher.MAX_BACKLOG_BYTES
+                    + " bytes of events yet. Publish fewer or smaller events, or try again later");
         }
         spend(EVENT_BYTES + payload.length);
-        boolean isAccepted =
-                supervisor.command(
-                        (swim, now) -> {
-                            swim.publish(now, name, payload);
-                            backlogBytes += bytes;
-                            queuedBytes.addAndGet(-bytes);
-                        });
+        boolean isAccepted = supervisor.command((swim, now) -> {
+            swim.publish(now, name, payload);
+            backlogBytes += bytes;
+            queuedBytes.addAndGet(-bytes);
+        });
         if (!isAccepted) {
             throw new IllegalStateException("the node is not working now: " + view.self());
         }
@@ -132,8 +127,7 @@ final class NodeMessaging implements Messaging {
 
     @Override
     public EventQueue newEventQueue(String name) {
-        SubscriberQueue queue =
-                new SubscriberQueue(threads.newCallbackThread(name), this::unregister);
+        SubscriberQueue queue = new SubscriberQueue(threads.newCallbackThread(name), this::unregister);
         handlers.eventQueues().add(queue);
         return queue;
     }
@@ -154,15 +148,13 @@ final class NodeMessaging implements Messaging {
         Objects.requireNonNull(onResponse, "onResponse");
         Objects.requireNonNull(timeout, "timeout");
         checkActive();
-        List<NodeId> receivers =
-                view.members().stream()
-                        .filter(member -> member.status().isLive() && members.test(member))
-                        .map(Member::id)
-                        .toList();
+        List<NodeId> receivers = view.members().stream()
+                .filter(member -> member.status().isLive() && members.test(member))
+                .map(Member::id)
+                .toList();
         long number = sequence.incrementAndGet();
         CompletableFuture<QueryResponses> result = handlers.expectResponses(number, onResponse);
-        long timeoutNanos =
-                timeout.compareTo(MAX_TIMEOUT) < 0 ? timeout.toNanos() : MAX_TIMEOUT.toNanos();
+        long timeoutNanos = timeout.compareTo(MAX_TIMEOUT) < 0 ? timeout.toNanos() : MAX_TIMEOUT.toNanos();
         Message.Query query = new Message.Query(number, name, payload);
         if (!supervisor.command((swim, now) -> swim.query(now, query, receivers, timeoutNanos))
                 || !isActive.getAsBoolean()) {
@@ -173,8 +165,7 @@ final class NodeMessaging implements Messaging {
 
     @Override
     public Subscription respond(String name, Function<byte[], byte @Nullable []> handler) {
-        return handlers.respond(
-                Limits.checkName("name", name), Objects.requireNonNull(handler, "handler"));
+        return handlers.respond(Limits.checkName("name", name), Objects.requireNonNull(handler, "handler"));
     }
 
     /**
@@ -240,11 +231,10 @@ final class NodeMessaging implements Messaging {
     private void spend(int bytes) {
         clock.advanceTo(System.nanoTime(), Long.MAX_VALUE);
         if (byteLimit.waitNanos(1) > 0) {
-            throw new IllegalStateException(
-                    "This node publishes more than "
-                            + BYTES_PER_SECOND
-                            + " bytes a second, counted once for each member."
-                            + " Publish fewer or smaller events");
+            throw new IllegalStateException("This node publishes more than "
+                    + BYTES_PER_SECOND
+                    + " bytes a second, counted once for each member."
+                    + " Publish fewer or smaller events");
         }
         byteLimit.spend((double) bytes * Math.max(MIN_MEMBERS, view.peers()));
     }

@@ -11,9 +11,6 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The members, catalog and health that the application sees. Only the event loop updates this
@@ -53,11 +51,7 @@ public final class NodeView implements SwimListener, CatalogDriver.Host {
      *
      * @param runtime returns the newest runtime, whose event loop updates this state
      */
-    NodeView(
-            NodeId self,
-            NodeExecutors threads,
-            Network network,
-            Supplier<ProtocolRuntime> runtime) {
+    NodeView(NodeId self, NodeExecutors threads, Network network, Supplier<ProtocolRuntime> runtime) {
         this.self = self;
         this.threads = threads;
         this.network = network;
@@ -111,8 +105,7 @@ public final class NodeView implements SwimListener, CatalogDriver.Host {
         return peers;
     }
 
-    public <T> Subscription watch(
-            Supplier<T> snapshot, Consumer<? super T> watcher, Executor executor) {
+    public <T> Subscription watch(Supplier<T> snapshot, Consumer<? super T> watcher, Executor executor) {
         return watchers.add(snapshot, watcher, executor);
     }
 
@@ -141,10 +134,7 @@ public final class NodeView implements SwimListener, CatalogDriver.Host {
     @Override
     public void wakeUpIn(long nanos) {
         nextWakeUp.cancel(false);
-        nextWakeUp =
-                runtime.get()
-                        .eventLoop()
-                        .schedule(this::startChecksSoon, nanos, TimeUnit.NANOSECONDS);
+        nextWakeUp = runtime.get().eventLoop().schedule(this::startChecksSoon, nanos, TimeUnit.NANOSECONDS);
     }
 
     @Override
@@ -156,9 +146,7 @@ public final class NodeView implements SwimListener, CatalogDriver.Host {
     public void start(PortCheckScheduler.Check check) {
         ProtocolRuntime current = runtime.get();
         network.probe(
-                check,
-                new PortProbe.Threads(current.eventLoop(), threads.blockingChecks()),
-                (result, failure) -> {
+                check, new PortProbe.Threads(current.eventLoop(), threads.blockingChecks()), (result, failure) -> {
                     if (check instanceof PortCheckScheduler.InstanceCheck it) {
                         current.command((swim, now) -> driver.checked(it, result, now));
                     } else {
@@ -169,23 +157,18 @@ public final class NodeView implements SwimListener, CatalogDriver.Host {
 
     /** Leaves the event loop, because the load balancer has locks and runs application code. */
     private void complete(
-            PortCheckScheduler.BalancerCheck check,
-            @Nullable Throwable failure,
-            ProtocolRuntime current) {
+            PortCheckScheduler.BalancerCheck check, @Nullable Throwable failure, ProtocolRuntime current) {
         boolean needsHandshake = failure == null && check.request().seen() == ConnectionFailure.TLS;
         CompletableFuture.completedFuture(check)
                 .thenApplyAsync(
                         it -> it.source().checked().checked(it, failure),
                         needsHandshake ? threads.blockingChecks() : threads.checkResults())
-                .whenComplete(
-                        (hasPassed, error) ->
-                                current.command(
-                                        (swim, now) -> {
-                                            driver.checked(check, error == null && hasPassed);
-                                            if (error != null) {
-                                                current.eventLoop().failed(error);
-                                            }
-                                        }));
+                .whenComplete((hasPassed, error) -> current.command((swim, now) -> {
+                    driver.checked(check, error == null && hasPassed);
+                    if (error != null) {
+                        current.eventLoop().failed(error);
+                    }
+                }));
     }
 
     @Override
@@ -198,12 +181,10 @@ public final class NodeView implements SwimListener, CatalogDriver.Host {
     /** Makes each watcher look whether what it watches has changed. */
     void notifyWatchers() {
         if (watchers.isWatched() && isNotifying.compareAndSet(false, true)) {
-            threads.background()
-                    .execute(
-                            () -> {
-                                isNotifying.set(false);
-                                watchers.changed();
-                            });
+            threads.background().execute(() -> {
+                isNotifying.set(false);
+                watchers.changed();
+            });
         }
     }
 

@@ -8,10 +8,6 @@ import io.gossipdiscovery.internal.transport.encryption.KeyWarnings;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,6 +18,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /** Looks up the seeds of a node, and explains why no other node is found. */
 final class PeerSearch {
@@ -51,19 +49,13 @@ final class PeerSearch {
     private final Map<Address, String> failures = new ConcurrentHashMap<>();
     private @Nullable Future<?> nextLookup; // used on the background thread
 
-    PeerSearch(
-            NodeConfig config,
-            Seeds seeds,
-            NodeView view,
-            NodeExecutors threads,
-            KeyWarnings keyWarnings) {
+    PeerSearch(NodeConfig config, Seeds seeds, NodeView view, NodeExecutors threads, KeyWarnings keyWarnings) {
         this.config = config;
         this.seeds = seeds;
         this.view = view;
         this.threads = threads;
         this.keyWarnings = keyWarnings;
-        this.versionConflicts =
-                new IncompatiblePeerLogger(line -> log.warn("{}", line), System::nanoTime);
+        this.versionConflicts = new IncompatiblePeerLogger(line -> log.warn("{}", line), System::nanoTime);
     }
 
     /** Returns the listener that logs and remembers peers with other wire versions. */
@@ -81,11 +73,7 @@ final class PeerSearch {
         } else {
             threads.background().execute(() -> lookUp(found));
         }
-        runtime.eventLoop()
-                .schedule(
-                        () -> warnIfAlone(runtime.transport().port()),
-                        WARN_SECONDS,
-                        TimeUnit.SECONDS);
+        runtime.eventLoop().schedule(() -> warnIfAlone(runtime.transport().port()), WARN_SECONDS, TimeUnit.SECONDS);
     }
 
     private void lookUp(Consumer<List<Address>> found) {
@@ -103,9 +91,8 @@ final class PeerSearch {
     void connectionAttemptEnded(Address address, boolean isAccepted) {
         if (view.peers() == 0 && failures.size() < MAX_FAILURES) {
             // The reply needs a new connection, so the fault may lie on either side.
-            String unanswered =
-                    "connected, but no reply: it cannot reach this node at %s, or is not in this cluster"
-                            .formatted(view.self().address());
+            String unanswered = "connected, but no reply: it cannot reach this node at %s, or is not in this cluster"
+                    .formatted(view.self().address());
             failures.put(address, isAccepted ? unanswered : "connection refused");
         }
     }
@@ -128,21 +115,13 @@ final class PeerSearch {
                 String reason = answer.failure().isEmpty() ? "no address" : answer.failure();
                 lines.add(answer.source() + " (" + reason + ")");
             }
-            Set<Address> missing =
-                    Set.copyOf(
-                            answer.missing(
-                                    it ->
-                                            view.member(it)
-                                                    .filter(member -> member.status().isLive())
-                                                    .isPresent()));
+            Set<Address> missing = Set.copyOf(answer.missing(it ->
+                    view.member(it).filter(member -> member.status().isLive()).isPresent()));
             Set<String> told = new HashSet<>();
             for (Address address : answer.addresses()) {
-                boolean hasProblem =
-                        missing.contains(address)
-                                || keyWarnings.about(address, System.nanoTime()) != null;
+                boolean hasProblem = missing.contains(address) || keyWarnings.about(address, System.nanoTime()) != null;
                 // Most default ports of a host are unused, so each reason is told once.
-                if (hasProblem
-                        && (!answer.isAnyPort() || told.add(address.host() + reason(address)))) {
+                if (hasProblem && (!answer.isAnyPort() || told.add(address.host() + reason(address)))) {
                     lines.add(address + " (" + reason(address) + ")");
                 }
             }
@@ -166,19 +145,17 @@ final class PeerSearch {
     }
 
     private void warnIfAlone(int port) {
-        boolean isMeantToBeAlone = view.self().address().isLoopback() && seeds.answers().isEmpty();
+        boolean isMeantToBeAlone =
+                view.self().address().isLoopback() && seeds.answers().isEmpty();
         if (view.peers() > 0 || isMeantToBeAlone) {
             return;
         }
         List<String> tried = explain();
         if (view.self().address().isLoopback() && seeds.isLiteral() && seeds.isLoopback()) {
-            log.info(
-                    "Found no other node on this machine yet. This node listens on loopback, so nodes"
-                            + " on other machines or in other containers cannot find it.");
+            log.info("Found no other node on this machine yet. This node listens on loopback, so nodes"
+                    + " on other machines or in other containers cannot find it.");
         } else if (tried.isEmpty() && !addresses().isEmpty()) {
-            log.info(
-                    "This node is the first of cluster '{}', because its seeds name only itself.",
-                    config.cluster());
+            log.info("This node is the first of cluster '{}', because its seeds name only itself.", config.cluster());
         } else if (tried.isEmpty()) {
             log.warn(
                     "Found no other node of cluster '{}', because this node has no seeds. Set seeds to"

@@ -7,15 +7,13 @@ import io.gossipdiscovery.internal.report.history.History;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
-
-import org.slf4j.Logger;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
 
 /**
  * Updates the node's list of problems about once a second, and logs one line when a problem begins
@@ -60,15 +58,13 @@ final class ProblemMonitor {
         second = nowNanos / INTERVAL_NANOS;
         List<Problem> before = problems;
         // The problems of a lane's node, often a laptop, are only its own.
-        List<Member> members =
-                view.membersWithProblems().stream()
-                        .filter(it -> it.lane().isEmpty() || it.id().address().equals(self()))
-                        .toList();
+        List<Member> members = view.membersWithProblems().stream()
+                .filter(it -> it.lane().isEmpty() || it.id().address().equals(self()))
+                .toList();
         problems = tracker.update(view.catalog(), members, nowNanos);
         if (!problems.equals(before)) {
             onChange.run();
-            Set<String> current =
-                    problems.stream().map(ProblemMonitor::key).collect(Collectors.toSet());
+            Set<String> current = problems.stream().map(ProblemMonitor::key).collect(Collectors.toSet());
             for (Problem it : before) {
                 if (!current.contains(key(it)) && warned.remove(key(it)) != null) {
                     log.info("Problem ended: {}", it.summary());
@@ -76,8 +72,7 @@ final class ProblemMonitor {
             }
             for (Problem it : problems) {
                 Boolean affectedCalls = warned.get(key(it));
-                if (isLogged(it, self())
-                        && (affectedCalls == null || !affectedCalls && it.affectsCalls())) {
+                if (isLogged(it, self()) && (affectedCalls == null || !affectedCalls && it.affectsCalls())) {
                     warned.put(key(it), it.affectsCalls());
                     log.warn("Problem: {}", it.text());
                     if (it.kind().isAboutCalls()) {

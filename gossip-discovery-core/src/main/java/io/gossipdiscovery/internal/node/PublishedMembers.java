@@ -2,13 +2,11 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The members that the application sees, this node first. A change touches only its own member, and

@@ -11,7 +11,6 @@ import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
 import io.gossipdiscovery.messaging.QueryResponses;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,10 +46,8 @@ final class ReadOnlyRequestHandler {
         } else if (request instanceof ReadOnlyRequest.Report it) {
             return Optional.of(it.encodeResponse(report(node)));
         } else if (request instanceof ReadOnlyRequest.Selections it) {
-            return Optional.of(
-                    it.encodeResponse(
-                            NodeSelections.of(
-                                    node.view().members(), node.view().catalog(), it.service())));
+            return Optional.of(it.encodeResponse(
+                    NodeSelections.of(node.view().members(), node.view().catalog(), it.service())));
         } else if (request instanceof ReadOnlyRequest.Calls it) {
             return Optional.of(node.diagnosis().local.answer(it.phase(), System.nanoTime()));
         } else if (request instanceof ReadOnlyRequest.Diagnose it) {
@@ -89,7 +86,9 @@ final class ReadOnlyRequestHandler {
         }
         return new NodeReport(
                 settings(node),
-                node.warnings().unreachableInstances().stream().map(Instance::key).toList(),
+                node.warnings().unreachableInstances().stream()
+                        .map(Instance::key)
+                        .toList(),
                 lines);
     }
 
@@ -105,8 +104,7 @@ final class ReadOnlyRequestHandler {
 
     /** Answers {@link #QUERY} with a report that has only the settings. */
     static byte[] settingsAnswer(Node node) {
-        return new ReadOnlyRequest.Report()
-                .encodeResponse(new NodeReport(settings(node), List.of(), List.of()));
+        return new ReadOnlyRequest.Report().encodeResponse(new NodeReport(settings(node), List.of(), List.of()));
     }
 
     /** Finds the differences between the members' answers. A malformed one counts as missing. */

@@ -16,7 +16,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.model.Visibility;
-
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -55,10 +54,7 @@ public final class RunningNode implements GossipDiscovery {
      * @param listeners the protocol listeners, which run on the event loop and must return at once
      */
     public static RunningNode start(
-            NodeConfig config,
-            List<SeedSource> moreSeeds,
-            Network network,
-            SwimListener... listeners) {
+            NodeConfig config, List<SeedSource> moreSeeds, Network network, SwimListener... listeners) {
         Seeds all = Seeds.of(config.seeds(), moreSeeds);
         return new RunningNode(Node.start(config, all, network, List.of(listeners)), all);
     }
@@ -94,8 +90,7 @@ public final class RunningNode implements GossipDiscovery {
     }
 
     @Override
-    public <T> Subscription watch(
-            Supplier<T> snapshot, Consumer<? super T> watcher, Executor executor) {
+    public <T> Subscription watch(Supplier<T> snapshot, Consumer<? super T> watcher, Executor executor) {
         return node.view()
                 .watch(
                         Objects.requireNonNull(snapshot, "snapshot"),

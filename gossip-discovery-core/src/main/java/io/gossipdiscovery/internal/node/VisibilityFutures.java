@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.node;
 import io.gossipdiscovery.internal.node.supervisor.Supervisor;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Visibility;
-
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -36,9 +35,7 @@ final class VisibilityFutures implements SwimListener {
         long number = numbers.incrementAndGet();
         CompletableFuture<Visibility> wait = new CompletableFuture<>();
         waiting.put(number, wait);
-        if (!supervisor.command(
-                        (swim, now) -> swim.awaitVisible(now, number, fraction, timeoutNanos))
-                || isClosed) {
+        if (!supervisor.command((swim, now) -> swim.awaitVisible(now, number, fraction, timeoutNanos)) || isClosed) {
             wait.cancel(false);
         }
         return wait.whenComplete((reached, e) -> waiting.remove(number));

@@ -7,9 +7,6 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.slf4j.Logger;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
 
 /**
  * Logs problems that an operator must know: unreachable addresses, lost events, too much metadata.
@@ -57,12 +55,13 @@ final class WarningLogger implements SwimListener {
     List<Instance> unreachableInstances() {
         Instant first = Instant.now().minus(REMEMBERED);
         reported.values().removeIf(time -> time.isBefore(first));
-        return registered().filter(instance -> reported.containsKey(instance.key())).toList();
+        return registered()
+                .filter(instance -> reported.containsKey(instance.key()))
+                .toList();
     }
 
     private Stream<Instance> registered() {
-        return view.member(view.self().address()).stream()
-                .flatMap(member -> member.instances().stream());
+        return view.member(view.self().address()).stream().flatMap(member -> member.instances().stream());
     }
 
     @Override
@@ -84,9 +83,7 @@ final class WarningLogger implements SwimListener {
     public void instanceUnreachable(NodeId caller, String host, int port) {
         List<Instance> known = unreachableInstances();
         for (Instance instance : registered().toList()) {
-            if (instance.status() == InstanceStatus.UP
-                    && instance.host().equals(host)
-                    && instance.port() == port) {
+            if (instance.status() == InstanceStatus.UP && instance.host().equals(host) && instance.port() == port) {
                 reported.put(instance.key(), Instant.now());
                 if (!known.contains(instance)) {
                     log.warn(
@@ -141,9 +138,7 @@ final class WarningLogger implements SwimListener {
 
     static void logFailure(Throwable e) {
         if (!(e instanceof OutOfMemoryError)) { // Supervisor logs an OutOfMemoryError itself
-            log.error(
-                    "Skipped an event because its handler failed. Further failures are only counted",
-                    e);
+            log.error("Skipped an event because its handler failed. Further failures are only counted", e);
         }
     }
 }

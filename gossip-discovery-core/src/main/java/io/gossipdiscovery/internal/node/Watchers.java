@@ -2,10 +2,6 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.model.Subscription;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -13,6 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * Manages the watchers, which are application callbacks that receive new snapshots, such as

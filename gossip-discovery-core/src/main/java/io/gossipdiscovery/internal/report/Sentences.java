@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.report;
 
 import io.gossipdiscovery.internal.common.SimilarNames;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -56,9 +55,6 @@ public final class Sentences {
     /** Groups values by a name, in alphabetical order and regardless of case. */
     public static <T> Map<String, List<T>> byName(Stream<T> values, Function<T, String> name) {
         return values.collect(
-                Collectors.groupingBy(
-                        name,
-                        () -> new TreeMap<>(String.CASE_INSENSITIVE_ORDER),
-                        Collectors.toList()));
+                Collectors.groupingBy(name, () -> new TreeMap<>(String.CASE_INSENSITIVE_ORDER), Collectors.toList()));
     }
 }

@@ -1,10 +1,6 @@
 package io.gossipdiscovery.internal.report;
 
 import io.gossipdiscovery.internal.common.BackgroundLog;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +8,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * Lets any number of readers share a result for which the members must be asked. It is fetched only
@@ -48,8 +46,7 @@ public final class SharedResult<T> {
         /** Waits while the fetch is pending, and then returns the same as {@link #now}. */
         public @Nullable T await(long nowNanos) {
             try {
-                return result.get(
-                        TIME_LIMIT.toNanos() - (nowNanos - startNanos), TimeUnit.NANOSECONDS);
+                return result.get(TIME_LIMIT.toNanos() - (nowNanos - startNanos), TimeUnit.NANOSECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return null;
@@ -74,14 +71,11 @@ public final class SharedResult<T> {
     }
 
     public synchronized Fetch<T> get(long nowNanos) {
-        if (latest == null
-                || latest.result.isDone() && nowNanos - latest.startNanos >= REFRESH.toNanos()) {
+        if (latest == null || latest.result.isDone() && nowNanos - latest.startNanos >= REFRESH.toNanos()) {
             previous = latest;
             latest = new Fetch<>(fetch(), nowNanos);
         }
-        return !latest.result.isDone()
-                        && previous != null
-                        && nowNanos - previous.startNanos < MAX_AGE.toNanos()
+        return !latest.result.isDone() && previous != null && nowNanos - previous.startNanos < MAX_AGE.toNanos()
                 ? previous
                 : latest;
     }
@@ -93,13 +87,11 @@ public final class SharedResult<T> {
 
     private CompletableFuture<T> fetch() {
         try {
-            return source.get()
-                    .whenComplete(
-                            (result, error) -> {
-                                if (error != null) {
-                                    log.debug("Could not get a result from the members", error);
-                                }
-                            });
+            return source.get().whenComplete((result, error) -> {
+                if (error != null) {
+                    log.debug("Could not get a result from the members", error);
+                }
+            });
         } catch (IllegalStateException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -49,9 +49,8 @@ final class GracefulLeave {
     }
 
     private void leaveIfReady(long endNanos) {
-        boolean mustWait =
-                publisher.hasPublished()
-                        && (joiner.expectsMembers() || !publisher.unconfirmedMembers().isEmpty());
+        boolean mustWait = publisher.hasPublished()
+                && (joiner.expectsMembers() || !publisher.unconfirmedMembers().isEmpty());
         if (mustWait && context.timers().elapsedNanos() < endNanos) {
             context.timers().schedule(CHECK_NANOS, () -> leaveIfReady(endNanos));
             return;

@@ -24,13 +24,11 @@ import io.gossipdiscovery.internal.swim.sync.Sync;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Handles a packet in three steps: read it, merge its rumors, answer its message. */
 final class PacketHandler {
@@ -70,7 +68,8 @@ final class PacketHandler {
      * Decodes a packet. Returns null if it is invalid or addressed to an earlier process at this
      * address. If the packet only asks for this node's id, sends the id and also returns null.
      */
-    @Nullable Packet read(TransportKind transport, Address from, ByteBuffer bytes) {
+    @Nullable
+    Packet read(TransportKind transport, Address from, ByteBuffer bytes) {
         Packet packet;
         try {
             packet = reader.read(transport, from, bytes);
@@ -132,10 +131,8 @@ final class PacketHandler {
         if (isConflict) {
             context.reject(packet.from(), DropReason.VERSION);
             context.listeners()
-                    .notify(
-                            l ->
-                                    l.versionsConflict(
-                                            packet.from(), packet.sender().address(), own, theirs));
+                    .notify(l ->
+                            l.versionsConflict(packet.from(), packet.sender().address(), own, theirs));
         }
         if (packet.header().isVersionNotice()) {
             return;
@@ -153,11 +150,10 @@ final class PacketHandler {
      * that a rumor announces but does not contain.
      */
     void merge(Packet packet) {
-        boolean mustGossip =
-                packet.rumors().size() <= MAX_GOSSIPED_RUMORS
-                        && !(packet.message() instanceof Message.Announcement)
-                        && !(packet.message() instanceof Message.SyncReply
-                                && members.join().isCatchingUp());
+        boolean mustGossip = packet.rumors().size() <= MAX_GOSSIPED_RUMORS
+                && !(packet.message() instanceof Message.Announcement)
+                && !(packet.message() instanceof Message.SyncReply
+                        && members.join().isCatchingUp());
         boolean repeatsRefutedSuspicion = false;
         for (Rumor rumor : packet.rumors()) {
             if (rumor instanceof Rumor.StatusRumor status) {
@@ -184,24 +180,19 @@ final class PacketHandler {
      * packets, or an empty list if the request is invalid. If this node does not know the request's
      * type or protocol version, it replies with the protocol versions that it supports.
      */
-    List<ByteBuffer> answerReader(
-            Address from, ByteBuffer bytes, Function<byte[], Optional<byte[]>> requests) {
+    List<ByteBuffer> answerReader(Address from, ByteBuffer bytes, Function<byte[], Optional<byte[]>> requests) {
         try {
             Packet packet = reader.read(TransportKind.TCP, from, bytes);
-            ReadOnlyResponseWriter answer =
-                    new ReadOnlyResponseWriter(context, members, packet.header());
-            Optional<byte[]> reply =
-                    packet.message() instanceof Message.ReadRequest request
-                            ? requests.apply(request.content())
-                            : Optional.empty();
+            ReadOnlyResponseWriter answer = new ReadOnlyResponseWriter(context, members, packet.header());
+            Optional<byte[]> reply = packet.message() instanceof Message.ReadRequest request
+                    ? requests.apply(request.content())
+                    : Optional.empty();
             if (reply.isPresent()) {
                 return answer.reply(reply.get());
             }
-            if (packet.message() instanceof Message.Unknown
-                    || packet.message() instanceof Message.ReadRequest) {
+            if (packet.message() instanceof Message.Unknown || packet.message() instanceof Message.ReadRequest) {
                 boolean isConflict =
-                        context.wireVersions().highestCommon(packet.header().spoken())
-                                == WireVersions.NONE;
+                        context.wireVersions().highestCommon(packet.header().spoken()) == WireVersions.NONE;
                 context.reject(from, isConflict ? DropReason.VERSION : DropReason.UNKNOWN_MESSAGE);
                 return answer.versionNotice();
             }
@@ -227,8 +218,7 @@ final class PacketHandler {
         } else if (message instanceof Message.SyncRequest request) {
             probeIfUnproven(packet, request);
         } else if (message instanceof Message.Unreachable at) {
-            context.listeners()
-                    .notify(l -> l.instanceUnreachable(packet.sender(), at.host(), at.port()));
+            context.listeners().notify(l -> l.instanceUnreachable(packet.sender(), at.host(), at.port()));
         }
         failureDetector.handle(packet);
         sync.handle(packet);
@@ -241,8 +231,7 @@ final class PacketHandler {
         TrackedMember known = members.get(packet.sender().address());
         return packet.message() instanceof Message.Ping
                 && known != null
-                && (known.id().generation() < packet.sender().generation()
-                        || members.getLive(packet.sender()) != null);
+                && (known.id().generation() < packet.sender().generation() || members.getLive(packet.sender()) != null);
     }
 
     private void recordArrival(Packet packet) {

@@ -9,7 +9,6 @@ import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -58,9 +57,8 @@ final class ReadOnlyResponseWriter {
         do {
             int end = Math.min(content.length, start + Message.ReadResponse.MAX_BYTES);
             byte[] part = Arrays.copyOfRange(content, start, end);
-            packets.add(
-                    begin(new Message.ReadResponse(packets.size(), end == content.length, part))
-                            .finish());
+            packets.add(begin(new Message.ReadResponse(packets.size(), end == content.length, part))
+                    .finish());
             start = end;
         } while (start < content.length);
         return packets;
@@ -79,8 +77,7 @@ final class ReadOnlyResponseWriter {
     }
 
     private PacketWriter begin(int version, Message message) {
-        PacketWriter packet =
-                new PacketWriter(context.config().cluster(), WireFormat.MAX_TCP_BYTES);
+        PacketWriter packet = new PacketWriter(context.config().cluster(), WireFormat.MAX_TCP_BYTES);
         packet.begin(
                 new Packet.Header(
                         version,

@@ -30,7 +30,6 @@ import io.gossipdiscovery.internal.swim.sync.Joiner;
 import io.gossipdiscovery.internal.swim.sync.Sync;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -84,9 +83,7 @@ public final class Swim {
             RandomGenerator random,
             Outbox outbox,
             Listeners listeners) {
-        context =
-                new SwimContext(
-                        config, wireVersions, hints, new Timers(), random, outbox, listeners);
+        context = new SwimContext(config, wireVersions, hints, new Timers(), random, outbox, listeners);
         membership = new Membership(context, self);
         sender = new PacketSender(context, membership.members());
         gossiper = new Gossiper(context, membership.members(), sender);
@@ -95,12 +92,8 @@ public final class Swim {
         joiner = new Joiner(context, membership, sender);
         sync = new Sync(context, membership, sender, gossiper, joiner);
         applicationMessages = new ApplicationMessages(context, membership.members(), sender);
-        gracefulLeave =
-                new GracefulLeave(
-                        context, membership, joiner, propagation, applicationMessages.publisher());
-        packetHandler =
-                new PacketHandler(
-                        context, membership, sender, failureDetector, sync, applicationMessages);
+        gracefulLeave = new GracefulLeave(context, membership, joiner, propagation, applicationMessages.publisher());
+        packetHandler = new PacketHandler(context, membership, sender, failureDetector, sync, applicationMessages);
     }
 
     /** Starts the node with its first records. Must be called once, before everything else. */
@@ -137,9 +130,7 @@ public final class Swim {
      * @param wallClockMillis the current time, as from {@link System#currentTimeMillis}
      */
     public void compareClocks(long nowNanos, long wallClockMillis) {
-        long sleptNanos =
-                TimeUnit.MILLISECONDS.toNanos(
-                        context.timers().compareClocks(nowNanos, wallClockMillis));
+        long sleptNanos = TimeUnit.MILLISECONDS.toNanos(context.timers().compareClocks(nowNanos, wallClockMillis));
         if (sleptNanos > PAUSE_THRESHOLD_NANOS) {
             paused(sleptNanos);
         }
@@ -175,10 +166,7 @@ public final class Swim {
      * @return the packets of the answer; none if the request is invalid
      */
     public List<ByteBuffer> answerReader(
-            long nowNanos,
-            Address from,
-            ByteBuffer request,
-            Function<byte[], Optional<byte[]>> requests) {
+            long nowNanos, Address from, ByteBuffer request, Function<byte[], Optional<byte[]>> requests) {
         setTime(nowNanos);
         return packetHandler.answerReader(from, request, requests);
     }
@@ -197,10 +185,7 @@ public final class Swim {
     private void applyMemberChanges() {
         MemberChange change;
         while ((change = membership.members().nextChange()) != null) {
-            membership
-                    .members()
-                    .rejoinHandler()
-                    .memberChanged(change); // detect that a network partition has healed
+            membership.members().rejoinHandler().memberChanged(change); // detect that a network partition has healed
             gossiper.memberChanged(change); // gossip the change
             failureDetector.memberChanged(change); // schedule the timeout of a suspicion
             // While nodes join, send our changed metadata to a seed.

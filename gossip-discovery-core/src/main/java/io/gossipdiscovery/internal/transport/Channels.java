@@ -10,15 +10,13 @@ import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
-
-import jdk.net.ExtendedSocketOptions;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.List;
+import jdk.net.ExtendedSocketOptions;
 
 /**
  * Creates Netty's channels for the sockets of one event loop. Netty's bootstraps are not used,
@@ -44,24 +42,22 @@ final class Channels {
 
     /** Returns a channel whose messages are the channels of accepted connections. */
     Channel server(ServerSocketChannel socket) {
-        return prepare(
-                socket,
-                new NioServerSocketChannel(socket) {
-                    @Override
-                    protected int doReadMessages(List<Object> accepted) throws IOException {
-                        SocketChannel connection = socket.accept();
-                        if (connection == null) {
-                            return 0;
-                        }
-                        accepted.add(tcp(sockets.add(connection)));
-                        return 1;
-                    }
+        return prepare(socket, new NioServerSocketChannel(socket) {
+            @Override
+            protected int doReadMessages(List<Object> accepted) throws IOException {
+                SocketChannel connection = socket.accept();
+                if (connection == null) {
+                    return 0;
+                }
+                accepted.add(tcp(sockets.add(connection)));
+                return 1;
+            }
 
-                    @Override
-                    protected boolean closeOnReadError(Throwable cause) {
-                        return !isActive(); // a failed accept must not close the server socket
-                    }
-                });
+            @Override
+            protected boolean closeOnReadError(Throwable cause) {
+                return !isActive(); // a failed accept must not close the server socket
+            }
+        });
     }
 
     /** Returns a channel for a TCP connection that is not connected yet. */

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.transport;
 
 import io.gossipdiscovery.model.Address;
-
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -31,8 +30,9 @@ final class ConnectionLimit {
     }
 
     void add(InboundConnection connection) {
-        List<InboundConnection> fromHost =
-                held.keySet().stream().filter(it -> it.host().equals(connection.host())).toList();
+        List<InboundConnection> fromHost = held.keySet().stream()
+                .filter(it -> it.host().equals(connection.host()))
+                .toList();
         if (fromHost.size() >= maxPerHost) {
             fromHost.get(0).displace();
         } else if (held.size() >= maxConnections) {
@@ -64,14 +64,9 @@ final class ConnectionLimit {
 
     private void displaceOldest() {
         Map<Address, Long> perHost =
-                held.keySet().stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        InboundConnection::host, Collectors.counting()));
+                held.keySet().stream().collect(Collectors.groupingBy(InboundConnection::host, Collectors.counting()));
         InboundConnection oldest =
-                Collections.max(
-                        held.keySet(),
-                        Comparator.comparing(it -> perHost.getOrDefault(it.host(), 0L)));
+                Collections.max(held.keySet(), Comparator.comparing(it -> perHost.getOrDefault(it.host(), 0L)));
         remove(oldest);
         oldest.displace();
     }

@@ -8,12 +8,10 @@ import io.gossipdiscovery.internal.transport.encryption.KeyWarnings;
 import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 import io.gossipdiscovery.internal.transport.encryption.ReadOnlyClientCipher;
 import io.gossipdiscovery.model.Address;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Wraps a transport to encrypt outgoing packets and decrypt incoming packets. */
 public final class EncryptedTransport implements Transport {
@@ -102,11 +100,8 @@ public final class EncryptedTransport implements Transport {
         @Override
         public List<ByteBuffer> readOnlyRequestReceived(Address from, ByteBuffer request) {
             try {
-                List<ByteBuffer> answer =
-                        readOnly.answer(
-                                request,
-                                System.nanoTime(),
-                                decrypted -> listener.readOnlyRequestReceived(from, decrypted));
+                List<ByteBuffer> answer = readOnly.answer(
+                        request, System.nanoTime(), decrypted -> listener.readOnlyRequestReceived(from, decrypted));
                 if (answer != null) {
                     return answer;
                 }

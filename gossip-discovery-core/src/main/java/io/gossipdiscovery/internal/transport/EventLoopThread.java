@@ -6,10 +6,6 @@ import io.netty.channel.ChannelException;
 import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.FastThreadLocalThread;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -21,6 +17,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * The event loop of one node, which runs on one daemon thread. The thread is not shared with other
@@ -42,8 +40,7 @@ public final class EventLoopThread implements Executor, AutoCloseable {
      * The error to report if the thread ends unexpectedly. It is allocated in advance, because the
      * usual cause is that memory has run out.
      */
-    private final Throwable ended =
-            new IllegalStateException("The event loop or its port has ended");
+    private final Throwable ended = new IllegalStateException("The event loop or its port has ended");
 
     private volatile @Nullable Thread thread;
     private volatile @Nullable Throwable fatalError;
@@ -91,14 +88,13 @@ public final class EventLoopThread implements Executor, AutoCloseable {
     }
 
     private void startThread(Runnable nettyLoop) {
-        Thread started =
-                new FastThreadLocalThread(() -> run(nettyLoop), "gossip") {
-                    // Otherwise BlockHound forbids reading SecureRandom, which encryption needs.
-                    @Override
-                    public boolean permitBlockingCalls() {
-                        return true;
-                    }
-                };
+        Thread started = new FastThreadLocalThread(() -> run(nettyLoop), "gossip") {
+            // Otherwise BlockHound forbids reading SecureRandom, which encryption needs.
+            @Override
+            public boolean permitBlockingCalls() {
+                return true;
+            }
+        };
         started.setDaemon(true);
         thread = started;
         started.start();

@@ -2,11 +2,9 @@ package io.gossipdiscovery.internal.transport;
 
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The format of a packet on a TCP connection: a 4-byte preamble, a 4-byte length, then the packet.
@@ -35,12 +33,18 @@ public enum Frame {
 
     /** Returns the kind of frame that starts with these four bytes, or null if there is none. */
     public static @Nullable Frame of(int preamble) {
-        return Stream.of(values()).filter(it -> it.preamble == preamble).findAny().orElse(null);
+        return Stream.of(values())
+                .filter(it -> it.preamble == preamble)
+                .findAny()
+                .orElse(null);
     }
 
     /** Returns a new buffer with the magic number, the packet's length and the packet. */
     public ByteBuffer wrap(ByteBuffer packet) {
         ByteBuffer frame = ByteBuffer.allocate(HEADER_BYTES + packet.remaining());
-        return frame.putInt(preamble).putInt(packet.remaining()).put(packet.duplicate()).flip();
+        return frame.putInt(preamble)
+                .putInt(packet.remaining())
+                .put(packet.duplicate())
+                .flip();
     }
 }

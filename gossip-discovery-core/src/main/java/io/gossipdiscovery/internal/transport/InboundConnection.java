@@ -14,13 +14,11 @@ import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.timeout.ReadTimeoutException;
 import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.netty.handler.timeout.WriteTimeoutHandler;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An accepted TCP connection that reads one packet. It then answers a request, or just closes. The
@@ -66,8 +64,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
         ByteBuffer packet = frame.skipBytes(Frame.HEADER_BYTES).nioBuffer().slice();
         if (kind == Frame.READ_ONLY) {
             answer(packet);
-        } else if (server.listener.packetReceived(TransportKind.TCP, from, packet)
-                && kind == Frame.LIFELINE) {
+        } else if (server.listener.packetReceived(TransportKind.TCP, from, packet) && kind == Frame.LIFELINE) {
             channel.pipeline().remove(ReadTimeoutHandler.class);
             server.lifelines.add(this);
             Channels.keepAlive(channel);
@@ -188,8 +185,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
         }
 
         @Override
-        protected @Nullable Object decode(ChannelHandlerContext context, ByteBuf bytes)
-                throws Exception {
+        protected @Nullable Object decode(ChannelHandlerContext context, ByteBuf bytes) throws Exception {
             if (!isReading) {
                 close(); // a peer may send only one packet per connection
             } else if (bytes.readableBytes() >= Frame.HEADER_BYTES

@@ -11,9 +11,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.timeout.WriteTimeoutHandler;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -26,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens TCP connections to peers: one per packet, plus lifelines. A lifeline stays open and idle
@@ -55,8 +53,7 @@ final class OutboundConnections {
     @SuppressWarnings("NullAway.Init") // set by open
     private TransportListener listener;
 
-    OutboundConnections(
-            EventLoopThread eventLoop, Channels channels, TcpLimits limits, InetAddress ownIp) {
+    OutboundConnections(EventLoopThread eventLoop, Channels channels, TcpLimits limits, InetAddress ownIp) {
         this.channels = channels;
         this.eventLoop = eventLoop;
         this.limits = limits;
@@ -117,7 +114,8 @@ final class OutboundConnections {
 
         Connection(Address to, ByteBuffer packet, boolean isLifeline) {
             this.to = to;
-            this.frame = (isLifeline ? Frame.LIFELINE : Frame.PACKET).wrap(packet).array();
+            this.frame =
+                    (isLifeline ? Frame.LIFELINE : Frame.PACKET).wrap(packet).array();
             this.isLifeline = isLifeline;
         }
 
@@ -135,11 +133,9 @@ final class OutboundConnections {
 
         private void connect(Channel channel) {
             long timeoutNanos = limits.frameTimeout().toNanos();
-            channel.pipeline()
-                    .addLast(new WriteTimeoutHandler(timeoutNanos, TimeUnit.NANOSECONDS), this);
-            channel.config()
-                    .setAutoRead(isLifeline)
-                    .setConnectTimeoutMillis((int) limits.connectTimeout().toMillis());
+            channel.pipeline().addLast(new WriteTimeoutHandler(timeoutNanos, TimeUnit.NANOSECONDS), this);
+            channel.config().setAutoRead(isLifeline).setConnectTimeoutMillis((int)
+                    limits.connectTimeout().toMillis());
             // Set SO_REUSEADDR, so that this socket's ephemeral port cannot prevent a restarting
             // node on this machine from listening on the same port.
             channel.config().setOption(ChannelOption.SO_REUSEADDR, true);
@@ -180,18 +176,17 @@ final class OutboundConnections {
          * next} throws.
          */
         private void then(ChannelFuture step, Consumer<Channel> next) {
-            step.addListener(
-                    done -> {
-                        try {
-                            if (!step.isSuccess()) {
-                                failed(step.cause());
-                            } else if (!isClosed) {
-                                next.accept(step.channel());
-                            }
-                        } catch (RuntimeException | Error e) { // Netty would only log the exception
-                            failed(e);
-                        }
-                    });
+            step.addListener(done -> {
+                try {
+                    if (!step.isSuccess()) {
+                        failed(step.cause());
+                    } else if (!isClosed) {
+                        next.accept(step.channel());
+                    }
+                } catch (RuntimeException | Error e) { // Netty would only log the exception
+                    failed(e);
+                }
+            });
         }
 
         @Override

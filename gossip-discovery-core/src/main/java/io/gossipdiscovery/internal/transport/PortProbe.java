@@ -8,9 +8,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.util.NetUtil;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
@@ -24,6 +21,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One attempt to connect to a TCP port, which sends nothing and runs on the event loop. It needs
@@ -91,8 +89,7 @@ public final class PortProbe extends SimpleChannelInboundHandler<Object> {
 
     private void start(BooleanSupplier isBehindProxy, Duration timeout) {
         boolean isLiteral = NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
-        Executor executor =
-                isLiteral && !mayProxySelectorBlock() ? Runnable::run : threads.blocking;
+        Executor executor = isLiteral && !mayProxySelectorBlock() ? Runnable::run : threads.blocking;
         executor.execute(() -> lookUp(isBehindProxy, timeout));
     }
 
@@ -113,8 +110,7 @@ public final class PortProbe extends SimpleChannelInboundHandler<Object> {
     private static boolean mayProxySelectorBlock() {
         ProxySelector selector = ProxySelector.getDefault();
         return selector != null
-                && (selector.getClass().getClassLoader() != null
-                        || Boolean.getBoolean("java.net.useSystemProxies"));
+                && (selector.getClass().getClassLoader() != null || Boolean.getBoolean("java.net.useSystemProxies"));
     }
 
     private void connect(InetSocketAddress address, Duration timeout) {
@@ -140,11 +136,8 @@ public final class PortProbe extends SimpleChannelInboundHandler<Object> {
             failed(new ConnectException("Connection refused"));
         } else if (awaitsProgram) {
             opened.pipeline().addLast(this);
-            stall =
-                    threads.eventLoop.schedule(
-                            () -> end(Result.STALLED, null),
-                            timeout.toNanos(),
-                            TimeUnit.NANOSECONDS);
+            stall = threads.eventLoop.schedule(
+                    () -> end(Result.STALLED, null), timeout.toNanos(), TimeUnit.NANOSECONDS);
             ((DuplexChannel) opened).shutdownOutput();
         } else {
             end(Result.ACCEPTED, null);
@@ -168,8 +161,7 @@ public final class PortProbe extends SimpleChannelInboundHandler<Object> {
 
     private void failed(Throwable cause) {
         // Netty wraps the BindException of a machine that has run out of ports.
-        boolean isLocal =
-                !(cause instanceof IOException) || cause.getCause() instanceof BindException;
+        boolean isLocal = !(cause instanceof IOException) || cause.getCause() instanceof BindException;
         end(Result.ofFailure(cause), isLocal ? null : cause);
     }
 

@@ -10,9 +10,6 @@ import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.model.Address;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Drives the protocol on the event loop: passes packets, commands and the time to {@link Swim}, and
@@ -84,12 +82,7 @@ public final class ProtocolDriver implements TransportListener {
     private int readingIterations;
     private int emptyIterations;
 
-    public ProtocolDriver(
-            EventLoopThread eventLoop,
-            Transport transport,
-            Swim swim,
-            Listeners listeners,
-            Owner owner) {
+    public ProtocolDriver(EventLoopThread eventLoop, Transport transport, Swim swim, Listeners listeners, Owner owner) {
         this.eventLoop = eventLoop;
         loop = eventLoop.loop();
         this.transport = transport;
@@ -100,12 +93,11 @@ public final class ProtocolDriver implements TransportListener {
 
     /** Starts the protocol with its first records, and begins to receive packets. Thread-safe. */
     public void start(List<MetadataRecord> records) {
-        command(
-                now -> {
-                    swim.start(now, records);
-                    isStarted = true;
-                    transport.open(this);
-                });
+        command(now -> {
+            swim.start(now, records);
+            isStarted = true;
+            transport.open(this);
+        });
     }
 
     /**
@@ -135,11 +127,10 @@ public final class ProtocolDriver implements TransportListener {
 
     /** Stops the protocol, which then ignores packets, commands and timers. Thread-safe. */
     public void stop() {
-        command(
-                now -> {
-                    isStopped = true;
-                    cancelWakeUp();
-                });
+        command(now -> {
+            isStopped = true;
+            cancelWakeUp();
+        });
     }
 
     @Override
@@ -161,14 +152,8 @@ public final class ProtocolDriver implements TransportListener {
     @Override
     public List<ByteBuffer> readOnlyRequestReceived(Address from, ByteBuffer request) {
         List<ByteBuffer> answer = new ArrayList<>();
-        handle(
-                now ->
-                        answer.addAll(
-                                swim.answerReader(
-                                        now,
-                                        from,
-                                        request,
-                                        it -> owner.readOnlyRequestReceived(swim, it))));
+        handle(now ->
+                answer.addAll(swim.answerReader(now, from, request, it -> owner.readOnlyRequestReceived(swim, it))));
         return answer;
     }
 
@@ -246,8 +231,7 @@ public final class ProtocolDriver implements TransportListener {
         dueNanos = next;
         if (next != Timers.NO_DEADLINE) {
             long delay = Math.max(hasFailed ? FAILURE_DELAY_NANOS : 0, next - System.nanoTime());
-            nextWakeUp =
-                    loop.schedule(eventLoop.guarded(this::wakeUp), delay, TimeUnit.NANOSECONDS);
+            nextWakeUp = loop.schedule(eventLoop.guarded(this::wakeUp), delay, TimeUnit.NANOSECONDS);
         }
         hasFailed = false;
     }
@@ -265,9 +249,7 @@ public final class ProtocolDriver implements TransportListener {
     }
 
     private void wakeUp() {
-        if (isLate()
-                && emptyIterations < EMPTY_ITERATIONS
-                && readingIterations < MAX_READING_ITERATIONS) {
+        if (isLate() && emptyIterations < EMPTY_ITERATIONS && readingIterations < MAX_READING_ITERATIONS) {
             emptyIterations++;
             readingIterations++;
             // A 1 ns delay lets the event loop read the sockets first; a delay of 0 would not.

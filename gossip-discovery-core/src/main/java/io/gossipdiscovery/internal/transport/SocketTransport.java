@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.transport;
 
 import io.gossipdiscovery.model.Address;
 import io.netty.channel.Channel;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -68,8 +67,7 @@ public final class SocketTransport implements Transport {
      * @param port 0 for any port that is free for both
      * @throws IOException if the port is not free for both; then neither is open
      */
-    public static SocketTransport bind(
-            EventLoopThread eventLoop, InetAddress ip, int port, TcpLimits limits)
+    public static SocketTransport bind(EventLoopThread eventLoop, InetAddress ip, int port, TcpLimits limits)
             throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {

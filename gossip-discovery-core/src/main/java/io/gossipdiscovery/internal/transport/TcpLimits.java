@@ -17,12 +17,7 @@ import java.time.Duration;
  *     this node. Default 64
  */
 public record TcpLimits(
-        Duration frameTimeout,
-        Duration connectTimeout,
-        int inbound,
-        int inboundPerHost,
-        int outbound,
-        int lifelines) {
+        Duration frameTimeout, Duration connectTimeout, int inbound, int inboundPerHost, int outbound, int lifelines) {
 
     public static final TcpLimits DEFAULT =
             new TcpLimits(Duration.ofSeconds(5), Duration.ofSeconds(2), 256, 64, 256, 64);

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.transport;
 
 import io.netty.channel.ConnectTimeoutException;
-
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;

@@ -5,7 +5,6 @@ import io.gossipdiscovery.model.Address;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
@@ -65,10 +64,7 @@ final class TcpServer extends ChannelInboundHandlerAdapter {
         eventLoop.channelFailed(cause);
         if (context.channel().config().isAutoRead()) {
             context.channel().config().setAutoRead(false);
-            eventLoop.schedule(
-                    () -> context.channel().config().setAutoRead(true),
-                    RETRY_SECONDS,
-                    TimeUnit.SECONDS);
+            eventLoop.schedule(() -> context.channel().config().setAutoRead(true), RETRY_SECONDS, TimeUnit.SECONDS);
         }
     }
 }

@@ -4,7 +4,6 @@ import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.model.Address;
-
 import java.nio.ByteBuffer;
 import java.util.List;
 

@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.attacks;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
@@ -17,13 +16,6 @@ import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +24,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The key of a running cluster changes, while services change all the time. Each node reads its own
@@ -50,14 +47,16 @@ class KeyChangeTest {
     private static final String PLAIN = "plain";
 
     /** Long enough that a busy machine causes no suspicion. */
-    private static final NodeConfig CONFIG =
-            NodeConfig.local()
-                    .with(Setting.KEY_FILE_INTERVAL, Duration.ofMillis(200))
-                    .with(PROBE_INTERVAL, Duration.ofSeconds(1))
-                    .with(PROBE_TIMEOUT, Duration.ofMillis(300));
+    private static final NodeConfig CONFIG = NodeConfig.local()
+            .with(Setting.KEY_FILE_INTERVAL, Duration.ofMillis(200))
+            .with(PROBE_INTERVAL, Duration.ofSeconds(1))
+            .with(PROBE_TIMEOUT, Duration.ofMillis(300));
 
-    @RegisterExtension final Nodes started = new Nodes();
-    @TempDir Path folder;
+    @RegisterExtension
+    final Nodes started = new Nodes();
+
+    @TempDir
+    Path folder;
 
     private final MemberChanges changes = new MemberChanges();
     private final List<RunningNode> nodes = new ArrayList<>();
@@ -77,11 +76,7 @@ class KeyChangeTest {
         changeKeys(List.of(first), NEW, OLD);
         Await.until(
                 "the late node names the other key",
-                () ->
-                        late.diagnostics()
-                                .explainSeeds()
-                                .toString()
-                                .contains("it encrypts with another key"),
+                () -> late.diagnostics().explainSeeds().toString().contains("it encrypts with another key"),
                 late.diagnostics()::explainSeeds);
         changeKeys(List.of(late), OLD, NEW);
         nodes.subList(1, NODES).forEach(node -> awaitBehind(node, first));
@@ -117,11 +112,9 @@ class KeyChangeTest {
     private void start(String key) throws IOException {
         for (int node = 0; node < NODES; node++) {
             write(node, key);
-            NodeConfig config =
-                    CONFIG.cluster(CLUSTER)
-                            .bind("127.0.0.1", 0)
-                            .security(
-                                    NodeConfig.lan().security().withKeyFile(file(node).toString()));
+            NodeConfig config = CONFIG.cluster(CLUSTER)
+                    .bind("127.0.0.1", 0)
+                    .security(NodeConfig.lan().security().withKeyFile(file(node).toString()));
             if (node > 0) {
                 config = config.seeds(nodes.get(0).self().address().toString());
             }
@@ -135,12 +128,10 @@ class KeyChangeTest {
     /** Registers the next version of a service as soon as the last one is visible. */
     private void keepChanging(RunningNode node) {
         Instance news = instance("news", node.self().toString());
-        traffic.add(
-                node.watch(
-                        catalog -> {
-                            String next = Integer.toString(version(node, news) + 1);
-                            node.register(news.withVersion(next));
-                        }));
+        traffic.add(node.watch(catalog -> {
+            String next = Integer.toString(version(node, news) + 1);
+            node.register(news.withVersion(next));
+        }));
     }
 
     private static int version(RunningNode observer, Instance instance) {
@@ -169,8 +160,9 @@ class KeyChangeTest {
         for (RunningNode node : some) {
             write(nodes.indexOf(node), keys);
         }
-        List<String> ids =
-                Stream.of(keys).map(key -> EncryptionKey.parse(key, CLUSTER).toString()).toList();
+        List<String> ids = Stream.of(keys)
+                .map(key -> EncryptionKey.parse(key, CLUSTER).toString())
+                .toList();
         for (RunningNode node : some) {
             Await.until(
                     node + " uses " + ids,
@@ -184,7 +176,8 @@ class KeyChangeTest {
 
     /** Waits until a node names exactly these others, which have not the same last key. */
     private static void awaitBehind(RunningNode node, GossipDiscovery... others) {
-        List<Address> addresses = Stream.of(others).map(other -> other.self().address()).toList();
+        List<Address> addresses =
+                Stream.of(others).map(other -> other.self().address()).toList();
         Await.until(
                 node + " names " + addresses,
                 () -> node.diagnostics().encryption().membersWithoutLastKey().equals(addresses),
@@ -194,14 +187,8 @@ class KeyChangeTest {
     /** Returns how many packets could not be read because of their key. */
     private long rejected() {
         return nodes.stream()
-                .flatMap(
-                        node ->
-                                Stream.of("unknown_key", "not_encrypted", "corrupt")
-                                        .map(
-                                                reason ->
-                                                        node.diagnostics()
-                                                                .counters()
-                                                                .get("rejected." + reason)))
+                .flatMap(node -> Stream.of("unknown_key", "not_encrypted", "corrupt")
+                        .map(reason -> node.diagnostics().counters().get("rejected." + reason)))
                 .mapToLong(count -> count)
                 .sum();
     }

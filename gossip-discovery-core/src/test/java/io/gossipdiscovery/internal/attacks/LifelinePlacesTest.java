@@ -9,15 +9,13 @@ import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.Frame;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** A stranger tries to take the places that a node has for lifelines. */
 class LifelinePlacesTest {
@@ -41,15 +39,16 @@ class LifelinePlacesTest {
             assertLifelineIsClosed(new byte[0]);
         }
         cluster.awaitProbes();
-        assertThat(count(cluster.node(2), "lifelines.broken")).as("the member's").isZero();
+        assertThat(count(cluster.node(2), "lifelines.broken"))
+                .as("the member's")
+                .isZero();
     }
 
     @Test
     void packetsForAnEarlierProcessGetNoPlace() throws IOException {
-        List<Sent> recorded =
-                cluster.network.recorded().stream()
-                        .filter(sent -> sent.transport() == TransportKind.TCP)
-                        .toList();
+        List<Sent> recorded = cluster.network.recorded().stream()
+                .filter(sent -> sent.transport() == TransportKind.TCP)
+                .toList();
         cluster.node(1).close();
         cluster.start(1);
 
@@ -63,7 +62,8 @@ class LifelinePlacesTest {
         Address node = cluster.node(1).self().address();
         try (Socket socket = new Socket(node.inet(), node.port())) {
             socket.setSoTimeout(20_000);
-            socket.getOutputStream().write(Frame.LIFELINE.wrap(ByteBuffer.wrap(packet)).array());
+            socket.getOutputStream()
+                    .write(Frame.LIFELINE.wrap(ByteBuffer.wrap(packet)).array());
             assertThat(socket.getInputStream().read()).as("closed").isEqualTo(-1);
         }
     }

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.attacks;
 
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.attacks.TappedNetwork.Sent;
@@ -15,12 +14,10 @@ import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 
 /**
  * Sends many forged, altered, repeated and diverted packets to nodes that restart now and then. No
@@ -45,11 +42,9 @@ class ManyAttacksTest {
 
     private final Random random = new Random(SEED);
     private final KeyRing keys = KeyRing.parse(List.of(EncryptionKey.generate()), CLUSTER);
-    private final MemoryCluster cluster =
-            new MemoryCluster(NODES, CLUSTER, keys, MAX_RECORDED, random);
+    private final MemoryCluster cluster = new MemoryCluster(NODES, CLUSTER, keys, MAX_RECORDED, random);
     private final PacketCipher wrongKey =
-            new PacketCipher(
-                    CLUSTER, KeyRing.parse(List.of(EncryptionKey.generate()), CLUSTER), random);
+            new PacketCipher(CLUSTER, KeyRing.parse(List.of(EncryptionKey.generate()), CLUSTER), random);
 
     @Test
     void noPacketOfAnAttackerChangesAnything() {
@@ -75,17 +70,15 @@ class ManyAttacksTest {
         while (!target.isRunning) {
             target = randomNode();
         }
-        Sent packet =
-                switch (random.nextInt(3)) {
-                    case 0 -> forged(target);
-                    case 1 -> altered(cluster.recorded());
-                    default -> cluster.recorded(); // repeated or diverted
-                };
+        Sent packet = switch (random.nextInt(3)) {
+            case 0 -> forged(target);
+            case 1 -> altered(cluster.recorded());
+            default -> cluster.recorded(); // repeated or diverted
+        };
         MemoryCluster.State before = target.state();
         target.receive(packet);
         if (!target.state().equals(before)) {
-            throw new AssertionError(
-                    "seed %d: %s changed %s to %s".formatted(SEED, packet, before, target.state()));
+            throw new AssertionError("seed %d: %s changed %s to %s".formatted(SEED, packet, before, target.state()));
         }
     }
 

@@ -19,7 +19,6 @@ import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -137,24 +136,17 @@ final class MemoryCluster {
         /** Starts a new process, which knows nothing of earlier ones. */
         void start() {
             starts++;
-            cipher =
-                    new PacketCipher(
-                            config.cluster(),
-                            keys,
-                            random,
-                            () -> Instant.EPOCH.plusNanos(now),
-                            () -> now);
+            cipher = new PacketCipher(config.cluster(), keys, random, () -> Instant.EPOCH.plusNanos(now), () -> now);
             NodeId self = new NodeId(address, starts);
             decoder = new MemberDecoder(address, event -> event.accept(this));
-            swim =
-                    new Swim(
-                            self,
-                            config,
-                            WireVersions.CURRENT,
-                            RecordCodec.HINTS,
-                            new Random(random.nextLong()),
-                            this,
-                            decoder);
+            swim = new Swim(
+                    self,
+                    config,
+                    WireVersions.CURRENT,
+                    RecordCodec.HINTS,
+                    new Random(random.nextLong()),
+                    this,
+                    decoder);
             isRunning = true;
             swim.start(now, List.of());
             swim.setSeeds(now, nodes.stream().map(node -> node.address).toList());

@@ -8,11 +8,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
-
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -25,6 +20,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** An attacker without the key answers a reader with packets that nodes have sent. */
 class NodeReaderAttackTest {
@@ -40,12 +38,10 @@ class NodeReaderAttackTest {
     @Test
     void itIgnoresAnAnswerToAnEarlierRequest() throws Exception {
         List<byte[]> recorded = new CopyOnWriteArrayList<>();
-        Proxy proxy =
-                new Proxy(
-                        (number, request) -> {
-                            recorded.add(ask(1, request));
-                            return recorded.get(0);
-                        });
+        Proxy proxy = new Proxy((number, request) -> {
+            recorded.add(ask(1, request));
+            return recorded.get(0);
+        });
         try (proxy) {
             assertThat(reader().membersOfSeed(proxy.address())).hasSize(2);
             assertUnexpected(proxy);
@@ -63,12 +59,11 @@ class NodeReaderAttackTest {
     void aRelayCannotPassOneNodeOffAsAnother() throws Exception {
         try (Proxy relay = new Proxy((number, request) -> ask(1, request))) {
             Address asked = relay.address();
-            List<ThrowingCallable> queries =
-                    List.of(
-                            () -> reader().members(asked),
-                            () -> reader().request(asked, new ReadOnlyRequest.Traffic()),
-                            () -> reader().request(asked, new ReadOnlyRequest.Details(asked)),
-                            () -> reader().request(asked, new ReadOnlyRequest.Terminated()));
+            List<ThrowingCallable> queries = List.of(
+                    () -> reader().members(asked),
+                    () -> reader().request(asked, new ReadOnlyRequest.Traffic()),
+                    () -> reader().request(asked, new ReadOnlyRequest.Details(asked)),
+                    () -> reader().request(asked, new ReadOnlyRequest.Terminated()));
             for (ThrowingCallable query : queries) {
                 assertThatThrownBy(query)
                         .isInstanceOf(NodeClient.WrongNodeException.class)
@@ -79,8 +74,7 @@ class NodeReaderAttackTest {
     }
 
     private static void assertUnexpected(Proxy proxy) {
-        assertThatThrownBy(() -> reader().membersOfSeed(proxy.address()))
-                .hasMessageContaining("unexpected answer");
+        assertThatThrownBy(() -> reader().membersOfSeed(proxy.address())).hasMessageContaining("unexpected answer");
     }
 
     /** Returns the first packet of one answer and the rest of another one. */

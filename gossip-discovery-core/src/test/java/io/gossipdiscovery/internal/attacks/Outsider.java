@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.attacks;
 
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
@@ -23,7 +22,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -74,11 +72,10 @@ final class Outsider {
 
     void makeEachNodeAlone() {
         for (GossipDiscovery node : cluster.nodes()) {
-            Rumor[] others =
-                    cluster.nodes().stream()
-                            .filter(other -> other != node)
-                            .map(other -> dead(last(other.self()), 1))
-                            .toArray(Rumor[]::new);
+            Rumor[] others = cluster.nodes().stream()
+                    .filter(other -> other != node)
+                    .map(other -> dead(last(other.self()), 1))
+                    .toArray(Rumor[]::new);
             sendRumors(node, others);
         }
     }
@@ -129,8 +126,7 @@ final class Outsider {
     }
 
     private static Rumor dead(NodeId node, long incarnation) {
-        return new Rumor.Dead(
-                node, incarnation, invented(1), 0, FailureEvidence.CONNECTION_REFUSED, invented(2));
+        return new Rumor.Dead(node, incarnation, invented(1), 0, FailureEvidence.CONNECTION_REFUSED, invented(2));
     }
 
     /** Metadata of a node that serves "orders" at the address of the outsider. */
@@ -150,12 +146,7 @@ final class Outsider {
     }
 
     /** Sends a packet as it is, encrypted with another key, and as if that were the right key. */
-    void send(
-            TransportKind transport,
-            Address from,
-            GossipDiscovery to,
-            Message message,
-            Rumor... rumors) {
+    void send(TransportKind transport, Address from, GossipDiscovery to, Message message, Rumor... rumors) {
         PacketWriter writer = new PacketWriter(TappedCluster.NAME, WireFormat.MAX_TCP_BYTES);
         NodeId sender = new NodeId(from, SELF.generation());
         writer.begin(sender, to.self().generation(), message);

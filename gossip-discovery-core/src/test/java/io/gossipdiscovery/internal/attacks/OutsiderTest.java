@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.attacks;
 
 import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,14 +19,6 @@ import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,6 +35,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * What a stranger can do who reaches the ports of all nodes. Without encryption, each attack works.
@@ -58,8 +55,7 @@ class OutsiderTest {
     private static TappedCluster encrypted;
 
     /** An attack, and what it achieves for a moment at least. */
-    private record Attack(
-            String name, Consumer<Outsider> deed, Predicate<TappedCluster> isSuccessful) {
+    private record Attack(String name, Consumer<Outsider> deed, Predicate<TappedCluster> isSuccessful) {
         @Override
         public String toString() {
             return name;
@@ -73,10 +69,7 @@ class OutsiderTest {
                         "declare a node dead, with two invented witnesses",
                         Outsider::declareDeadWithInventedWitnesses,
                         saw(MemberStatus.DEAD)),
-                new Attack(
-                        "send the leave message of a node",
-                        Outsider::sendLeaveMessage,
-                        saw(MemberStatus.LEFT)),
+                new Attack("send the leave message of a node", Outsider::sendLeaveMessage, saw(MemberStatus.LEFT)),
                 new Attack(
                         "declare a node dead with all its restarts",
                         Outsider::declareAllGenerationsDead,
@@ -110,10 +103,9 @@ class OutsiderTest {
 
     /** Whether a node has seen such a member, even if only for a moment. */
     private static Predicate<TappedCluster> saw(Predicate<Member> member) {
-        return cluster ->
-                cluster.changes.all().stream()
-                        .map(MemberChanges.Change::after)
-                        .anyMatch(after -> after != null && member.test(after));
+        return cluster -> cluster.changes.all().stream()
+                .map(MemberChanges.Change::after)
+                .anyMatch(after -> after != null && member.test(after));
     }
 
     private static boolean isStolen(Member member) {
@@ -123,7 +115,10 @@ class OutsiderTest {
     }
 
     private static boolean isAlone(GossipDiscovery node) {
-        return node.members().stream().filter(member -> member.status().isLive()).count() == 1;
+        return node.members().stream()
+                        .filter(member -> member.status().isLive())
+                        .count()
+                == 1;
     }
 
     private static boolean isOnlyChoice(GossipDiscovery caller) {
@@ -181,8 +176,7 @@ class OutsiderTest {
     }
 
     private static long rejected() {
-        return encrypted.rejected(
-                DropReason.NOT_ENCRYPTED, DropReason.UNKNOWN_KEY, DropReason.CORRUPT);
+        return encrypted.rejected(DropReason.NOT_ENCRYPTED, DropReason.UNKNOWN_KEY, DropReason.CORRUPT);
     }
 
     @Test
@@ -190,8 +184,7 @@ class OutsiderTest {
         assertThat(reader(encrypted, KEY).catalog().services()).containsExactly("orders");
         for (String wrong : List.of(PLAIN, EncryptionKey.generate())) {
             long rejected = rejected();
-            assertThatThrownBy(reader(encrypted, wrong)::catalog)
-                    .hasMessageContaining("another key");
+            assertThatThrownBy(reader(encrypted, wrong)::catalog).hasMessageContaining("another key");
             assertThat(rejected()).isGreaterThan(rejected);
         }
         try (TappedCluster plain = cluster(PLAIN)) {
@@ -200,11 +193,10 @@ class OutsiderTest {
     }
 
     private static NodeClient reader(TappedCluster cluster, String key) {
-        return new NodeClient(
-                NodeConfig.lan()
-                        .cluster(TappedCluster.NAME)
-                        .seeds(cluster.node(1).self().address().toString())
-                        .key(key));
+        return new NodeClient(NodeConfig.lan()
+                .cluster(TappedCluster.NAME)
+                .seeds(cluster.node(1).self().address().toString())
+                .key(key));
     }
 
     /** Otherwise, a stranger could scan the ports of other hosts through the nodes. */
@@ -251,7 +243,8 @@ class OutsiderTest {
             new Outsider(fresh).send(TransportKind.UDP, address, fresh.node(1), ping);
             bystander.receive(packet);
             assertThat(packet.getLength()).isEqualTo(4);
-            assertThat(PacketCipher.isRefusal(ByteBuffer.wrap(packet.getData(), 0, 4))).isTrue();
+            assertThat(PacketCipher.isRefusal(ByteBuffer.wrap(packet.getData(), 0, 4)))
+                    .isTrue();
 
             new Outsider(plain).send(TransportKind.UDP, address, plain.node(1), ping);
             do {

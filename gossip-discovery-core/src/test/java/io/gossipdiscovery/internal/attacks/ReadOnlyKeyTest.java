@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.attacks;
 
 import static io.gossipdiscovery.internal.swim.message.TransportKind.TCP;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -32,10 +31,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -48,6 +43,8 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** An attacker has the read-only key, and controls the network. */
 class ReadOnlyKeyTest {
@@ -58,15 +55,13 @@ class ReadOnlyKeyTest {
     /** What an attacker can try: the key itself, and its bytes as a key of a cluster. */
     private static final List<String> KEYS = List.of(READ_ONLY, READ_ONLY.substring(5));
 
-    private static final List<Message> MESSAGES =
-            List.of(
-                    new Message.Ping(1, 0, 0),
-                    new Message.Gossip(),
-                    new Message.Announcement(),
-                    new Message.Pull(0),
-                    new Message.Query(1, "gossip-discovery.settings", new byte[0]),
-                    new Message.Events(
-                            1, 1, 1, 1, true, List.of(new Message.Published("e", new byte[1]))));
+    private static final List<Message> MESSAGES = List.of(
+            new Message.Ping(1, 0, 0),
+            new Message.Gossip(),
+            new Message.Announcement(),
+            new Message.Pull(0),
+            new Message.Query(1, "gossip-discovery.settings", new byte[0]),
+            new Message.Events(1, 1, 1, 1, true, List.of(new Message.Published("e", new byte[1]))));
 
     private final TappedCluster cluster = new TappedCluster(KEY, 2);
     private final RunningNode node = cluster.node(1);
@@ -100,18 +95,16 @@ class ReadOnlyKeyTest {
         long sent = 0;
         for (String key : KEYS) {
             for (Message message : MESSAGES) {
-                byte[] udp = cipher(key).encrypt(TransportKind.UDP, attack(message)).array();
-                cluster.network.deliver(
-                        new Sent(TransportKind.UDP, ATTACKER.address(), address, udp));
+                byte[] udp =
+                        cipher(key).encrypt(TransportKind.UDP, attack(message)).array();
+                cluster.network.deliver(new Sent(TransportKind.UDP, ATTACKER.address(), address, udp));
                 send(Frame.PACKET, cipher(key).encrypt(TCP, attack(message)));
                 send(Frame.LIFELINE, cipher(key).encrypt(TCP, attack(message)));
                 sent += 3;
             }
         }
         long expected = sent;
-        Await.until(
-                "all are rejected",
-                () -> cluster.rejected(DropReason.UNKNOWN_KEY, DropReason.CORRUPT) == expected);
+        Await.until("all are rejected", () -> cluster.rejected(DropReason.UNKNOWN_KEY, DropReason.CORRUPT) == expected);
         assertUnchanged();
     }
 
@@ -122,7 +115,8 @@ class ReadOnlyKeyTest {
                     .isEmpty();
         }
         ByteBuffer withRumors = attack(new Message.ViewRequest());
-        assertThat(send(Frame.READ_ONLY, cipher(READ_ONLY).encrypt(TCP, withRumors))).isNotEmpty();
+        assertThat(send(Frame.READ_ONLY, cipher(READ_ONLY).encrypt(TCP, withRumors)))
+                .isNotEmpty();
         assertUnchanged();
     }
 
@@ -138,8 +132,7 @@ class ReadOnlyKeyTest {
     @Test
     void itDecryptsNeitherPacketsBetweenNodesNorTheAnswersToOthers() throws IOException {
         List<Sent> packets = new ArrayList<>(cluster.network.recorded());
-        byte[] answer =
-                send(Frame.READ_ONLY, cipher(KEY).encrypt(TCP, attack(new Message.ViewRequest())));
+        byte[] answer = send(Frame.READ_ONLY, cipher(KEY).encrypt(TCP, attack(new Message.ViewRequest())));
         byte[] first = new byte[ByteBuffer.wrap(answer).getInt(4)];
         ByteBuffer.wrap(answer).get(8, first);
         packets.add(new Sent(TCP, address, address, first));
@@ -167,14 +160,16 @@ class ReadOnlyKeyTest {
     private static FutureTask<List<Member>> readFromFalseNode(String key) throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             Address at = Address.of(server.getInetAddress(), server.getLocalPort());
-            FutureTask<List<Member>> reading = new FutureTask<>(() -> reader(KEY).members(at));
+            FutureTask<List<Member>> reading =
+                    new FutureTask<>(() -> reader(KEY).members(at));
             new Thread(reading).start();
             try (Socket client = server.accept()) {
                 DataInputStream in = new DataInputStream(client.getInputStream());
                 in.readInt(); // the kind of frame
-                ByteBuffer request =
-                        cipher(KEY).decrypt(TCP, ByteBuffer.wrap(in.readNBytes(in.readInt())));
-                NodeId asker = new PacketReader(TappedCluster.NAME).read(TCP, at, request).sender();
+                ByteBuffer request = cipher(KEY).decrypt(TCP, ByteBuffer.wrap(in.readNBytes(in.readInt())));
+                NodeId asker = new PacketReader(TappedCluster.NAME)
+                        .read(TCP, at, request)
+                        .sender();
                 PacketWriter answer = new PacketWriter(TappedCluster.NAME, 1400);
                 answer.begin(new NodeId(at, 1), asker.generation(), new Message.View(0, true));
                 ByteBuffer encrypted = cipher(key).encrypt(TCP, answer.finish());
@@ -187,11 +182,11 @@ class ReadOnlyKeyTest {
     /** The answer to a request comes after the node has handled all earlier packets. */
     private void assertUnchanged() throws IOException {
         assertThat(reader(KEY).members(address))
-                .allMatch(member -> member.status().isLive() && member.instances().isEmpty())
+                .allMatch(
+                        member -> member.status().isLive() && member.instances().isEmpty())
                 .extracting(Member::id)
                 .containsExactlyInAnyOrder(node.self(), cluster.node(2).self());
-        assertThat(node.diagnostics().history())
-                .noneMatch(entry -> entry.kind() == HistoryEntry.Kind.PUBLISHED);
+        assertThat(node.diagnostics().history()).noneMatch(entry -> entry.kind() == HistoryEntry.Kind.PUBLISHED);
         assertThat(cluster.network.recorded())
                 .filteredOn(it -> !PacketCipher.isRefusal(ByteBuffer.wrap(it.bytes())))
                 .noneMatch(it -> it.to().equals(ATTACKER.address()));
@@ -204,12 +199,11 @@ class ReadOnlyKeyTest {
         byte[] metadata = TestRecords.encode(new NodeMetadata(1, new TreeMap<>(), orders));
         PacketWriter writer = new PacketWriter(TappedCluster.NAME, 1400);
         writer.begin(ATTACKER, node.self().generation(), message);
-        for (Rumor rumor :
-                List.of(
-                        new Rumor.Alive(ATTACKER, 1),
-                        new Rumor.Metadata(ATTACKER, 1, metadata),
-                        new Rumor.Suspect(victim, 99, ATTACKER, FailureEvidence.NO_REPLY),
-                        new Rumor.Left(victim, 99, 0))) {
+        for (Rumor rumor : List.of(
+                new Rumor.Alive(ATTACKER, 1),
+                new Rumor.Metadata(ATTACKER, 1, metadata),
+                new Rumor.Suspect(victim, 99, ATTACKER, FailureEvidence.NO_REPLY),
+                new Rumor.Left(victim, 99, 0))) {
             writer.add(RumorCodec.encode(rumor));
         }
         return writer.finish();
@@ -225,10 +219,7 @@ class ReadOnlyKeyTest {
     }
 
     private static NodeClient reader(String... keys) {
-        return new NodeClient(
-                NodeConfig.lan()
-                        .cluster(TappedCluster.NAME)
-                        .security(it -> it.withKeys(List.of(keys))));
+        return new NodeClient(NodeConfig.lan().cluster(TappedCluster.NAME).security(it -> it.withKeys(List.of(keys))));
     }
 
     private static PacketCipher cipher(String key) {

@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.attacks;
 import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
 import static io.gossipdiscovery.internal.node.Nodes.awaitStatus;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
@@ -13,17 +12,15 @@ import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * An attacker records all packets of a cluster and sends them again later, to all nodes and in the
@@ -93,11 +90,10 @@ class RecordedPacketsTest {
     @Test
     void packetsThatWereHeldBackDoNotBringADeadNodeBack() {
         Queue<Sent> held = new ConcurrentLinkedQueue<>();
-        cluster.network.attack(
-                sent -> {
-                    boolean isHeld = sent.from().equals(last);
-                    return isHeld && held.add(sent) ? List.of() : List.of(sent);
-                });
+        cluster.network.attack(sent -> {
+            boolean isHeld = sent.from().equals(last);
+            return isHeld && held.add(sent) ? List.of() : List.of(sent);
+        });
         cluster.node(NODES).register(instance("orders", "1"));
         Await.until("some packets are held back", () -> held.size() >= 10);
         cluster.node(NODES).close();
@@ -113,14 +109,12 @@ class RecordedPacketsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theyCanBeReadOnlyWithoutEncryption(boolean isEncrypted) {
-        try (TappedCluster other =
-                new TappedCluster(isEncrypted ? EncryptionKey.generate() : "plain", 2)) {
+        try (TappedCluster other = new TappedCluster(isEncrypted ? EncryptionKey.generate() : "plain", 2)) {
             other.node(1).register(instance("orders", "1"));
             awaitListed(other.node(2), "orders", "1");
-            boolean isReadable =
-                    other.network.recorded().stream()
-                            .map(sent -> new String(sent.bytes(), StandardCharsets.ISO_8859_1))
-                            .anyMatch(text -> text.contains("orders"));
+            boolean isReadable = other.network.recorded().stream()
+                    .map(sent -> new String(sent.bytes(), StandardCharsets.ISO_8859_1))
+                    .anyMatch(text -> text.contains("orders"));
             assertThat(isReadable).isNotEqualTo(isEncrypted);
         }
     }
@@ -152,7 +146,8 @@ class RecordedPacketsTest {
         List<Sent> recorded = cluster.network.recorded();
         cluster.changes.clear();
         for (GossipDiscovery node : cluster.nodes()) {
-            recorded.forEach(sent -> cluster.network.deliver(sent.withTo(node.self().address())));
+            recorded.forEach(
+                    sent -> cluster.network.deliver(sent.withTo(node.self().address())));
         }
         cluster.awaitProbes();
     }

@@ -13,7 +13,6 @@ import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.Counters;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
-
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,9 +27,7 @@ final class TappedCluster implements AutoCloseable {
 
     /** Long enough that a busy machine causes no suspicion. */
     private static final NodeConfig CONFIG =
-            NodeConfig.local()
-                    .with(PROBE_INTERVAL, Duration.ofSeconds(1))
-                    .with(PROBE_TIMEOUT, Duration.ofMillis(300));
+            NodeConfig.local().with(PROBE_INTERVAL, Duration.ofSeconds(1)).with(PROBE_TIMEOUT, Duration.ofMillis(300));
 
     final TappedNetwork network = new TappedNetwork();
     final MemberChanges changes = new MemberChanges();
@@ -53,7 +50,8 @@ final class TappedCluster implements AutoCloseable {
         GossipDiscovery before = nodes.get(number);
         int port = before == null ? 0 : before.self().address().port();
         NodeConfig config = CONFIG.cluster(NAME).bind("127.0.0.1", port).key(key);
-        List<Address> seeds = nodes.values().stream().map(n -> n.self().address()).toList();
+        List<Address> seeds =
+                nodes.values().stream().map(n -> n.self().address()).toList();
         nodes.put(number, RunningNode.start(config, List.of(() -> seeds), network, changes));
     }
 
@@ -93,12 +91,10 @@ final class TappedCluster implements AutoCloseable {
                     .filter(other -> other != node)
                     .forEach(other -> node.checkNow(other.self().address()));
         }
-        expected.forEach(
-                (node, count) ->
-                        Await.until(
-                                node + " has " + count + " answers",
-                                () -> answeredProbes(node) >= count,
-                                node.diagnostics()::counters));
+        expected.forEach((node, count) -> Await.until(
+                node + " has " + count + " answers",
+                () -> answeredProbes(node) >= count,
+                node.diagnostics()::counters));
     }
 
     private static long answeredProbes(GossipDiscovery node) {
@@ -108,14 +104,8 @@ final class TappedCluster implements AutoCloseable {
     /** Returns how many packets the nodes have rejected for these reasons. */
     long rejected(DropReason... reasons) {
         return nodes().stream()
-                .flatMap(
-                        node ->
-                                Stream.of(reasons)
-                                        .map(
-                                                reason ->
-                                                        node.diagnostics()
-                                                                .counters()
-                                                                .get(Counters.name(reason))))
+                .flatMap(node -> Stream.of(reasons)
+                        .map(reason -> node.diagnostics().counters().get(Counters.name(reason))))
                 .mapToLong(count -> count)
                 .sum();
     }

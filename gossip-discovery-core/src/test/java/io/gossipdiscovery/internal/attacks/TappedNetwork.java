@@ -7,7 +7,6 @@ import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.internal.transport.TransportListener;
 import io.gossipdiscovery.model.Address;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -122,12 +121,8 @@ final class TappedNetwork implements Network {
 
         private void receive(Sent packet) {
             try {
-                eventLoop.execute(
-                        () ->
-                                listener.packetReceived(
-                                        packet.transport(),
-                                        packet.from(),
-                                        ByteBuffer.wrap(packet.bytes())));
+                eventLoop.execute(() ->
+                        listener.packetReceived(packet.transport(), packet.from(), ByteBuffer.wrap(packet.bytes())));
             } catch (RejectedExecutionException e) {
                 // the node is closed
             }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.attacks;
 
 import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.Catalog;
@@ -12,18 +11,16 @@ import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * An attacker on the way diverts, alters and repeats all packets of a running cluster, but has no
@@ -59,21 +56,16 @@ class WiretapTest {
                 new Attack(
                         "all UDP to node 4 goes to some other node",
                         DropReason.WRONG_GENERATION,
-                        sent ->
-                                isUdp(sent) && sent.to().equals(address(4))
-                                        ? divert(sent, 1 + random(NODES - 1))
-                                        : List.of(sent)),
+                        sent -> isUdp(sent) && sent.to().equals(address(4))
+                                ? divert(sent, 1 + random(NODES - 1))
+                                : List.of(sent)),
                 new Attack(
                         "all UDP from node 4 goes to some other node",
                         DropReason.WRONG_GENERATION,
-                        sent ->
-                                isUdp(sent) && sent.from().equals(address(4))
-                                        ? divert(sent, 1 + random(NODES - 1))
-                                        : List.of(sent)),
-                new Attack(
-                        "all nodes get a copy of each packet",
-                        DropReason.WRONG_GENERATION,
-                        WiretapTest::copyToAll),
+                        sent -> isUdp(sent) && sent.from().equals(address(4))
+                                ? divert(sent, 1 + random(NODES - 1))
+                                : List.of(sent)),
+                new Attack("all nodes get a copy of each packet", DropReason.WRONG_GENERATION, WiretapTest::copyToAll),
                 new Attack(
                         "each packet arrives twice",
                         DropReason.REPEATED,
@@ -81,10 +73,7 @@ class WiretapTest {
                 new Attack(
                         "a copy of each datagram arrives first, from the attacker",
                         DropReason.REPEATED,
-                        sent ->
-                                isUdp(sent)
-                                        ? List.of(sent.withFrom(ATTACKER), sent.withTo(sent.to()))
-                                        : List.of(sent)),
+                        sent -> isUdp(sent) ? List.of(sent.withFrom(ATTACKER), sent.withTo(sent.to())) : List.of(sent)),
                 new Attack(
                         "an altered copy of each packet arrives first",
                         DropReason.CORRUPT,

@@ -4,7 +4,6 @@ import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,12 +33,7 @@ final class BalancerFixture {
     }
 
     BalancerFixture(Duration ejectionTime, boolean isAdaptive) {
-        balancer =
-                new Balancer<>(
-                        BalancerFixture::target,
-                        new Random(1)::nextDouble,
-                        ejectionTime,
-                        isAdaptive);
+        balancer = new Balancer<>(BalancerFixture::target, new Random(1)::nextDouble, ejectionTime, isAdaptive);
         node.checks().balancers().add(new PortCheckScheduler.NamedBalancer("stock", balancer));
     }
 
@@ -134,11 +128,7 @@ final class BalancerFixture {
             CheckRequest check = ((PortCheckScheduler.BalancerCheck) due).request();
             String host = check.target().host();
             boolean refuses = List.of(refusing).contains(host);
-            balancer.checked(
-                    check,
-                    refuses ? Optional.of(ConnectionFailure.REFUSED) : Optional.empty(),
-                    now,
-                    now);
+            balancer.checked(check, refuses ? Optional.of(ConnectionFailure.REFUSED) : Optional.empty(), now, now);
             node.checks().end(due, !refuses);
             checked.add(host);
         }

@@ -5,17 +5,10 @@ import static io.gossipdiscovery.internal.balancer.BalancerFixture.standby;
 import static io.gossipdiscovery.internal.balancer.ConnectionFailure.REFUSED;
 import static io.gossipdiscovery.internal.balancer.Outcome.ERROR;
 import static io.gossipdiscovery.internal.balancer.Outcome.SUCCESS;
-
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
-
-import static java.time.Duration.ofSeconds;
-
-import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.Collections;
 import java.util.List;
@@ -24,6 +17,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * States how picks and calls work as a whole. The simulator compares it with round robin under
@@ -99,21 +96,20 @@ class BalancerTest {
 
     @Test
     void callsFromManyThreadsAllEnd() throws Exception {
-        Callable<Void> calls =
-                () -> {
-                    Random random = new Random(1);
-                    for (int i = 0; i < 2000; i++) {
-                        stock.list(healthy("a"), healthy("b"), standby("us"));
-                        Call<String> call = stock.pick();
-                        switch (random.nextInt(10)) {
-                            case 0 -> call.end(REFUSED, stock.now);
-                            case 1 -> call.end(ERROR, stock.now);
-                            default -> call.end(SUCCESS, stock.now);
-                        }
-                        stock.check();
-                    }
-                    return null;
-                };
+        Callable<Void> calls = () -> {
+            Random random = new Random(1);
+            for (int i = 0; i < 2000; i++) {
+                stock.list(healthy("a"), healthy("b"), standby("us"));
+                Call<String> call = stock.pick();
+                switch (random.nextInt(10)) {
+                    case 0 -> call.end(REFUSED, stock.now);
+                    case 1 -> call.end(ERROR, stock.now);
+                    default -> call.end(SUCCESS, stock.now);
+                }
+                stock.check();
+            }
+            return null;
+        };
         ExecutorService threads = Executors.newFixedThreadPool(8);
         try {
             for (Future<Void> result : threads.invokeAll(Collections.nCopies(8, calls))) {

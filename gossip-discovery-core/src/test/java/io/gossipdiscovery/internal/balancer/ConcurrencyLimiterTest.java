@@ -2,18 +2,16 @@ package io.gossipdiscovery.internal.balancer;
 
 import static io.gossipdiscovery.internal.balancer.BalancerFixture.healthy;
 import static io.gossipdiscovery.internal.balancer.Outcome.SUCCESS;
-
 import static org.assertj.core.api.Assertions.assertThat;
-
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConcurrencyLimiterTest {
     private final BalancerFixture stock = new BalancerFixture();
@@ -63,7 +61,8 @@ class ConcurrencyLimiterTest {
     }
 
     private void respondUntilThereIsNoRoom(int millis) {
-        assertThat(IntStream.range(0, 200).anyMatch(i -> !respond(1, SUCCESS, millis).get(0)))
+        assertThat(IntStream.range(0, 200)
+                        .anyMatch(i -> !respond(1, SUCCESS, millis).get(0)))
                 .isTrue();
     }
 

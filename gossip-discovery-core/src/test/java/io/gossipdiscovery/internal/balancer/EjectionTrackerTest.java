@@ -7,22 +7,18 @@ import static io.gossipdiscovery.internal.balancer.ConnectionFailure.REFUSED;
 import static io.gossipdiscovery.internal.balancer.ConnectionFailure.TIMED_OUT;
 import static io.gossipdiscovery.internal.balancer.ConnectionFailure.UNKNOWN_HOST;
 import static io.gossipdiscovery.internal.balancer.Outcome.SUCCESS;
-
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static java.time.Duration.ofSeconds;
-
 import io.gossipdiscovery.routing.Candidate;
-
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class EjectionTrackerTest {
     private BalancerFixture stock = new BalancerFixture();
@@ -77,10 +73,9 @@ class EjectionTrackerTest {
     @Test
     void checksFindOutThatAWholeSiteIsCutOff() {
         String[] site = hosts("us", 20);
-        List<Candidate<String>> all =
-                Stream.concat(Stream.of(site), Stream.of("ap"))
-                        .map(BalancerFixture::standby)
-                        .toList();
+        List<Candidate<String>> all = Stream.concat(Stream.of(site), Stream.of("ap"))
+                .map(BalancerFixture::standby)
+                .toList();
         stock.balancer.update(all, stock.now);
 
         stock.failToConnect(REFUSED, "us-1");

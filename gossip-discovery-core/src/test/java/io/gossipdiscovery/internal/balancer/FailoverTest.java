@@ -4,7 +4,6 @@ import static io.gossipdiscovery.internal.catalog.Sites.imports;
 import static io.gossipdiscovery.internal.catalog.Sites.link;
 import static io.gossipdiscovery.model.SiteLink.State.DISCONNECTED;
 import static io.gossipdiscovery.model.SiteLink.State.LINKED;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -18,11 +17,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.SiteLink;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +25,9 @@ import java.util.Random;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FailoverTest {
     private static final long MILLI = 1_000_000;
@@ -40,8 +37,7 @@ class FailoverTest {
     private final Sites eu = new Sites(1);
     private final Router router = Router.create();
     private final Balancer<Instance> balancer =
-            new Balancer<>(
-                    Target::of, new Random(1)::nextDouble, Balancer.DEFAULT_EJECTION_TIME, true);
+            new Balancer<>(Target::of, new Random(1)::nextDouble, Balancer.DEFAULT_EJECTION_TIME, true);
     private long now;
 
     private final CatalogKeeper node = new CatalogKeeper();
@@ -58,9 +54,7 @@ class FailoverTest {
         assertThat(hosts()).containsExactly("eu-1");
         assertThat(select().failover()).isEmpty();
         assertThat(select().leftOut()).isEmpty();
-        assertThat(select().remoteLeftOut().values())
-                .hasSize(4)
-                .containsOnly(InstanceState.STANDBY);
+        assertThat(select().remoteLeftOut().values()).hasSize(4).containsOnly(InstanceState.STANDBY);
     }
 
     @Test
@@ -68,10 +62,10 @@ class FailoverTest {
         linkBoth(LINKED, LINKED);
         assertThat(hosts()).containsExactlyInAnyOrder("us-1", "us-2");
         assertThat(select().instances()).allMatch(it -> it.service().equals("orders"));
-        assertThat(select().failover().orElseThrow().text())
-                .isEqualTo("none here, all calls go to us");
+        assertThat(select().failover().orElseThrow().text()).isEqualTo("none here, all calls go to us");
         assertThat(select().isLastResort()).isFalse();
-        assertThat(router.withoutFailover().select(eu.catalog(), "orders").entries()).isEmpty();
+        assertThat(router.withoutFailover().select(eu.catalog(), "orders").entries())
+                .isEmpty();
         assertThat(router.select(eu.catalog(), "orders--eu").entries()).isEmpty();
 
         linkBoth(DISCONNECTED, LINKED);
@@ -85,10 +79,9 @@ class FailoverTest {
 
     @Test
     void aLinkedSiteIsBetterThanALocalLastResortAndADisconnectedOneIsWorse() {
-        List<Runnable> faults =
-                List.of(
-                        () -> eu.setStatus(LOCAL_NODE, MemberStatus.SUSPECT),
-                        () -> eu.run(LOCAL_NODE, local(1).withStatus(InstanceStatus.DRAINING)));
+        List<Runnable> faults = List.of(
+                () -> eu.setStatus(LOCAL_NODE, MemberStatus.SUSPECT),
+                () -> eu.run(LOCAL_NODE, local(1).withStatus(InstanceStatus.DRAINING)));
         for (Runnable fault : faults) {
             eu.run(LOCAL_NODE, local(1));
             fault.run();
@@ -156,7 +149,10 @@ class FailoverTest {
         linkBoth(LINKED, LINKED);
         Router filtered = router.withFilter(it -> !it.host().startsWith("us"));
 
-        assertThat(filtered.select(eu.catalog(), "orders").failover().orElseThrow().shares())
+        assertThat(filtered.select(eu.catalog(), "orders")
+                        .failover()
+                        .orElseThrow()
+                        .shares())
                 .containsOnlyKeys("ap");
     }
 
@@ -207,9 +203,7 @@ class FailoverTest {
     private void linkWithWeights(int us, int ap) {
         List<Instance> all = new ArrayList<>();
         for (Instance.Remote site :
-                List.of(
-                        new Instance.Remote("ap", true, true, 0, ap),
-                        new Instance.Remote("us", true, true, 0, us))) {
+                List.of(new Instance.Remote("ap", true, true, 0, ap), new Instance.Remote("us", true, true, 0, us))) {
             imports(site.site(), 2).forEach(it -> all.add(it.withRemote(site)));
         }
         eu.register(LINK_NODE, all, link("us", LINKED), link("ap", LINKED));
@@ -247,9 +241,8 @@ class FailoverTest {
     private void check(Predicate<String> refuses) {
         for (PortCheckScheduler.Check due : node.advance(now)) {
             CheckRequest check = ((PortCheckScheduler.BalancerCheck) due).request();
-            Optional<ConnectionFailure> failure =
-                    Optional.of(ConnectionFailure.REFUSED)
-                            .filter(it -> refuses.test(check.target().host()));
+            Optional<ConnectionFailure> failure = Optional.of(ConnectionFailure.REFUSED)
+                    .filter(it -> refuses.test(check.target().host()));
             balancer.checked(check, failure, now, now);
             node.checks().end(due, failure.isEmpty());
         }
@@ -269,8 +262,8 @@ class FailoverTest {
     }
 
     private void linkBoth(SiteLink.State us, SiteLink.State ap) {
-        List<Instance> all =
-                Stream.concat(imports("ap", 2).stream(), imports("us", 2).stream()).toList();
+        List<Instance> all = Stream.concat(imports("ap", 2).stream(), imports("us", 2).stream())
+                .toList();
         eu.register(LINK_NODE, all, link("us", us), link("ap", ap));
     }
 

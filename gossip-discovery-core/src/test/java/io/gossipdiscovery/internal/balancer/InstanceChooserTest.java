@@ -6,21 +6,18 @@ import static io.gossipdiscovery.internal.balancer.BalancerFixture.target;
 import static io.gossipdiscovery.internal.balancer.ConnectionFailure.REFUSED;
 import static io.gossipdiscovery.internal.balancer.Outcome.ERROR;
 import static io.gossipdiscovery.internal.balancer.Outcome.SUCCESS;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
-
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
-
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class InstanceChooserTest {
     private BalancerFixture stock = new BalancerFixture();
@@ -82,7 +79,8 @@ class InstanceChooserTest {
         stock.answer(ERROR, "a");
         stock.call(300);
 
-        List<String> running = Stream.generate(() -> stock.pick().instance()).limit(90).toList();
+        List<String> running =
+                Stream.generate(() -> stock.pick().instance()).limit(90).toList();
 
         assertThat(share(running, "a")).isGreaterThan(0.25);
     }

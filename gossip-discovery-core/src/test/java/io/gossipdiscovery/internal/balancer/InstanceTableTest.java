@@ -7,23 +7,20 @@ import static io.gossipdiscovery.internal.balancer.BalancerFixture.standby;
 import static io.gossipdiscovery.internal.balancer.ConnectionFailure.REFUSED;
 import static io.gossipdiscovery.internal.balancer.Outcome.ERROR;
 import static io.gossipdiscovery.internal.balancer.Outcome.SUCCESS;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class InstanceTableTest {
     private final BalancerFixture stock = new BalancerFixture();
@@ -34,8 +31,7 @@ class InstanceTableTest {
         stock.failToConnect(REFUSED, "b");
 
         assertThat(stock.offer(CandidateSubset.PREFERRED)).containsExactly("a");
-        assertThat(stock.offer(CandidateSubset.CONNECTABLE))
-                .containsExactly("a", "us", "unconfirmed");
+        assertThat(stock.offer(CandidateSubset.CONNECTABLE)).containsExactly("a", "us", "unconfirmed");
         assertThat(stock.offer(CandidateSubset.ALL)).containsExactly("a", "b", "us", "unconfirmed");
     }
 
@@ -76,18 +72,12 @@ class InstanceTableTest {
     private List<String> callLastOfOffer(int count, Outcome outcomeHere) {
         List<String> called = new ArrayList<>();
         while (called.size() < count) {
-            String host =
-                    Stream.of(CandidateSubset.values())
-                            .map(stock::offer)
-                            .map(it -> it.subList(it.size() - 1, it.size()))
-                            .flatMap(
-                                    it ->
-                                            stock
-                                                    .balancer
-                                                    .pickIfHealthy(it, List.of(), stock.now)
-                                                    .stream())
-                            .findFirst()
-                            .orElseThrow();
+            String host = Stream.of(CandidateSubset.values())
+                    .map(stock::offer)
+                    .map(it -> it.subList(it.size() - 1, it.size()))
+                    .flatMap(it -> stock.balancer.pickIfHealthy(it, List.of(), stock.now).stream())
+                    .findFirst()
+                    .orElseThrow();
             Call<String> call = stock.balancer.start(host, stock.now);
             stock.pass(BalancerFixture.CALL_TIME);
             call.end(host.equals("eu") ? outcomeHere : SUCCESS, stock.now);
@@ -114,7 +104,8 @@ class InstanceTableTest {
     void anInstanceThatIsListedTwiceGetsTwiceTheCalls() {
         stock.list(healthy("a"), healthy("b"));
 
-        List<String> chosen = Stream.generate(() -> choose("a", "a", "b")).limit(30).toList();
+        List<String> chosen =
+                Stream.generate(() -> choose("a", "a", "b")).limit(30).toList();
 
         assertThat(Collections.frequency(chosen, "a")).isEqualTo(20);
     }
@@ -147,12 +138,9 @@ class InstanceTableTest {
     @ParameterizedTest
     @CsvSource({"0, 1", Balancer.FALLBACK_RANK + ", 0"})
     void aLastResortIsASiblingButTheFallbackIsNot(int rank, int outliers) {
-        Balancer<String> calls =
-                new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
+        Balancer<String> calls = new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
         Candidate<String> pod = Candidate.of("pod", Priority.HEALTHY);
-        calls.update(
-                List.of(pod, pod.withInstance("other").withPriority(Priority.LAST_RESORT, rank)),
-                0);
+        calls.update(List.of(pod, pod.withInstance("other").withPriority(Priority.LAST_RESORT, rank)), 0);
 
         for (int second = 0; second < 60; second++) {
             long nanos = Duration.ofSeconds(second).toNanos();

@@ -9,27 +9,23 @@ import static io.gossipdiscovery.internal.balancer.ConnectionFailure.REFUSED;
 import static io.gossipdiscovery.internal.balancer.Outcome.CLIENT_ERROR;
 import static io.gossipdiscovery.internal.balancer.Outcome.ERROR;
 import static io.gossipdiscovery.internal.balancer.Outcome.SUCCESS;
-
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import static java.time.Duration.ofMinutes;
-import static java.time.Duration.ofSeconds;
-
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.stream.Stream;
 
 class PriorityChooserTest {
     private BalancerFixture stock = new BalancerFixture();
@@ -44,8 +40,7 @@ class PriorityChooserTest {
         assertThat(stock.call(1000)).containsOnly("eu");
         stock.list(lastResort("unconfirmed"), standby("us"), standby("ap"));
         assertThat(stock.call(1000)).containsOnly("us");
-        stock.list(
-                healthy("lost").withPriority(Priority.LAST_RESORT, 1), lastResort("unconfirmed"));
+        stock.list(healthy("lost").withPriority(Priority.LAST_RESORT, 1), lastResort("unconfirmed"));
         assertThat(stock.call(1000)).containsOnly("unconfirmed");
         stock.list();
         assertThat(stock.balancer.pick(List.of(), stock.now)).isEmpty();

@@ -5,16 +5,13 @@ import static io.gossipdiscovery.internal.balancer.BalancerFixture.hosts;
 import static io.gossipdiscovery.internal.balancer.BalancerFixture.standby;
 import static io.gossipdiscovery.internal.balancer.Outcome.ERROR;
 import static io.gossipdiscovery.internal.balancer.Outcome.SUCCESS;
-
+import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static java.time.Duration.ofMinutes;
-
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.util.stream.Stream;
 
 class ReporterTest {
     private final BalancerFixture stock = new BalancerFixture();

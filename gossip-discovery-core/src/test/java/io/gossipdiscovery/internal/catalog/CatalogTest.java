@@ -12,9 +12,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +20,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 class CatalogTest {
     private final Map<NodeId, Member> members = new HashMap<>();
@@ -62,47 +60,29 @@ class CatalogTest {
         for (int step = 0; step < 2000; step++) {
             for (int changes = 1 + random.nextInt(3); changes > 0; changes--) {
                 int i = 1 + random.nextInt(12);
-                Instance[] instances =
-                        IntStream.range(0, random.nextInt(4))
-                                .mapToObj(
-                                        n ->
-                                                instance(
-                                                        services.get(random.nextInt(3)),
-                                                        n,
-                                                        InstanceStatus.UP))
-                                .toArray(Instance[]::new);
-                members.put(
-                        node(i), member(i, MemberStatus.values()[random.nextInt(4)], 1, instances));
+                Instance[] instances = IntStream.range(0, random.nextInt(4))
+                        .mapToObj(n -> instance(services.get(random.nextInt(3)), n, InstanceStatus.UP))
+                        .toArray(Instance[]::new);
+                members.put(node(i), member(i, MemberStatus.values()[random.nextInt(4)], 1, instances));
             }
             change(member(1 + random.nextInt(40), MemberStatus.DEAD, 1), null);
 
             for (String service : services) {
                 assertThat(catalog.all(service))
                         .filteredOn(CatalogEntry::isRegistered)
-                        .isEqualTo(
-                                listed.stream()
-                                        .filter(Member::isVisible)
-                                        .sorted(Comparator.comparing(Member::id))
-                                        .flatMap(
-                                                it ->
-                                                        it.instances().stream()
-                                                                .map(
-                                                                        instance ->
-                                                                                new CatalogEntry(
-                                                                                        it.id(),
-                                                                                        instance,
-                                                                                        it
-                                                                                                        .isUnresponsive()
-                                                                                                ? InstanceState
-                                                                                                        .SUSPECT
-                                                                                                : InstanceState
-                                                                                                        .UP,
-                                                                                        true,
-                                                                                        false,
-                                                                                        Optional
-                                                                                                .empty())))
-                                        .filter(it -> it.instance().service().equals(service))
-                                        .toList());
+                        .isEqualTo(listed.stream()
+                                .filter(Member::isVisible)
+                                .sorted(Comparator.comparing(Member::id))
+                                .flatMap(it -> it.instances().stream()
+                                        .map(instance -> new CatalogEntry(
+                                                it.id(),
+                                                instance,
+                                                it.isUnresponsive() ? InstanceState.SUSPECT : InstanceState.UP,
+                                                true,
+                                                false,
+                                                Optional.empty())))
+                                .filter(it -> it.instance().service().equals(service))
+                                .toList());
             }
         }
     }
@@ -110,21 +90,14 @@ class CatalogTest {
     @Test
     void aLostInstanceIsKeptOnlyIfItWasUpAndNobodyElseHasItsAddress() {
         Instance taken = instance("orders", 2, InstanceStatus.UP);
-        change(
-                null,
-                member(
-                        2,
-                        MemberStatus.ALIVE,
-                        1,
-                        Instance.of("cart", "new", taken.host(), taken.port())));
-        Member dead =
-                member(
-                        1,
-                        MemberStatus.DEAD,
-                        1,
-                        instance("orders", 1, InstanceStatus.UP),
-                        taken,
-                        instance("orders", 3, InstanceStatus.DRAINING));
+        change(null, member(2, MemberStatus.ALIVE, 1, Instance.of("cart", "new", taken.host(), taken.port())));
+        Member dead = member(
+                1,
+                MemberStatus.DEAD,
+                1,
+                instance("orders", 1, InstanceStatus.UP),
+                taken,
+                instance("orders", 3, InstanceStatus.DRAINING));
 
         Member alive = new Member(dead.id(), MemberStatus.ALIVE, 1, dead.metadata());
         change(null, alive);
@@ -182,8 +155,7 @@ class CatalogTest {
         listed = latest;
     }
 
-    private static Member member(
-            int i, MemberStatus status, long incarnation, Instance... instances) {
+    private static Member member(int i, MemberStatus status, long incarnation, Instance... instances) {
         NodeMetadata offer = new NodeMetadata(1, new TreeMap<>(), List.of(instances));
         return new Member(node(i), status, incarnation, Optional.of(offer));
     }

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.catalog;
 
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.Catalog;
@@ -11,15 +10,13 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 
 /** Compares a catalog that follows single changes with one that is built from all members. */
 class ChangedServicesTest {
@@ -40,8 +37,7 @@ class ChangedServicesTest {
 
             CatalogSnapshot control = new CatalogKeeper().update(List.copyOf(members.values()), 0);
             assertThat(differing(latest, control)).isEmpty();
-            earlier.forEach(
-                    it -> assertThat(differing(latest, it)).isSubsetOf(latest.changedSince(it)));
+            earlier.forEach(it -> assertThat(differing(latest, it)).isSubsetOf(latest.changedSince(it)));
             earlier.add(latest);
         }
     }
@@ -53,20 +49,20 @@ class ChangedServicesTest {
         instances.removeIf(it -> random.nextInt(8) == 0);
         if (random.nextBoolean()) {
             String service = SERVICES.get(random.nextInt(SERVICES.size()));
-            instances.add(
-                    random.nextInt(instances.size() + 1),
-                    Instance.of(service, "id-" + step, "host", 1 + step));
+            instances.add(random.nextInt(instances.size() + 1), Instance.of(service, "id-" + step, "host", 1 + step));
         }
-        MemberStatus status =
-                switch (random.nextInt(10)) {
-                    case 0 -> MemberStatus.LEFT;
-                    case 1 -> MemberStatus.SUSPECT;
-                    default -> MemberStatus.ALIVE;
-                };
-        return new Member(id, status, 1, Optional.of(NodeMetadata.first(Map.of()).next(instances)));
+        MemberStatus status = switch (random.nextInt(10)) {
+            case 0 -> MemberStatus.LEFT;
+            case 1 -> MemberStatus.SUSPECT;
+            default -> MemberStatus.ALIVE;
+        };
+        return new Member(
+                id, status, 1, Optional.of(NodeMetadata.first(Map.of()).next(instances)));
     }
 
     private static List<String> differing(Catalog one, Catalog other) {
-        return SERVICES.stream().filter(it -> !one.all(it).equals(other.all(it))).toList();
+        return SERVICES.stream()
+                .filter(it -> !one.all(it).equals(other.all(it)))
+                .toList();
     }
 }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.catalog;
 
 import static io.gossipdiscovery.model.ExternalState.BESIDE;
 import static io.gossipdiscovery.model.ExternalState.ELSEWHERE;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,12 +24,6 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.routing.Candidate;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,6 +34,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ExternalCatalogTest {
     private static final NodeId A = TestNode.nodeId(1, 1);
@@ -87,12 +84,8 @@ class ExternalCatalogTest {
 
     private static Member randomRegistrar(NodeId id, Random random) {
         ExternalState state = random.nextBoolean() ? BESIDE : ELSEWHERE;
-        var external =
-                new ExternalInstance(
-                        random.nextBoolean() ? DB : DOWN,
-                        state,
-                        1 + random.nextInt(2),
-                        random.nextInt(4) == 0);
+        var external = new ExternalInstance(
+                random.nextBoolean() ? DB : DOWN, state, 1 + random.nextInt(2), random.nextInt(4) == 0);
         Member member = random.nextInt(4) == 0 ? registrar(id) : registrar(id, external);
         return with(member, random.nextBoolean() ? MemberStatus.ALIVE : MemberStatus.SUSPECT);
     }
@@ -102,18 +95,13 @@ class ExternalCatalogTest {
         set(registrar(A, copy(DB.withHost("evil"), 9), copy(DB.withId("twin"), 9)));
         set(registrar(B).withMetadata(new NodeMetadata(1, new TreeMap<>(), List.of(DB))));
 
-        assertThat(catalog.all("db"))
-                .singleElement()
-                .matches(it -> it.node().equals(B) && !it.isExternal());
+        assertThat(catalog.all("db")).singleElement().matches(it -> it.node().equals(B) && !it.isExternal());
     }
 
     @Test
     void onlyAnInstanceBesideASuspectNodeIsAvoided() {
         Instance remote = DB.withId("db-2").withHost("10.9.0.2");
-        set(
-                with(
-                        registrar(A, new ExternalInstance(DB, BESIDE, 1, false), copy(remote, 1)),
-                        MemberStatus.SUSPECT));
+        set(with(registrar(A, new ExternalInstance(DB, BESIDE, 1, false), copy(remote, 1)), MemberStatus.SUSPECT));
 
         assertThat(Router.create().select(catalog, "db").instances()).containsExactly(remote);
     }
@@ -124,9 +112,7 @@ class ExternalCatalogTest {
         CatalogSnapshot before = set(registrar(A, copy(DB, 1)));
         set(with(registrar(A, copy(DB, 1)), end));
         assertThat(catalog.select("db").isLastResort()).isTrue();
-        assertThat(catalog.all("db"))
-                .extracting(CatalogEntry::state)
-                .containsExactly(InstanceState.UNCONFIRMED);
+        assertThat(catalog.all("db")).extracting(CatalogEntry::state).containsExactly(InstanceState.UNCONFIRMED);
         History history = new History(B, () -> Instant.EPOCH, () -> 0, it -> {});
         history.catalogChanged(before, catalog);
         assertThat(history.terminatedInstances()).isEmpty();
@@ -182,15 +168,15 @@ class ExternalCatalogTest {
     @Test
     void aChangeOfOneServiceKeepsTheListOfAnother() {
         Instance mail = Instance.of("mail", "m", "10.9.0.3", 25);
-        List<CatalogEntry> before = set(registrar(A, copy(DB, 1), copy(mail, 1))).all("mail");
+        List<CatalogEntry> before =
+                set(registrar(A, copy(DB, 1), copy(mail, 1))).all("mail");
 
         assertThat(set(registrar(A, copy(DOWN, 2), copy(mail, 1))).all("mail")).isSameAs(before);
     }
 
     @Test
     void anEjectionOutlastsAChangeOfTheRegistrarButNotANewRegistration() {
-        Balancer<Instance> balancer =
-                new Balancer<>(Target::of, () -> 0, Balancer.DEFAULT_EJECTION_TIME, true);
+        Balancer<Instance> balancer = new Balancer<>(Target::of, () -> 0, Balancer.DEFAULT_EJECTION_TIME, true);
         balancer.update(candidates(registrar(B, copy(DB, 1))), 0);
         balancer.start(DB, 0).end(ConnectionFailure.REFUSED, 0);
 
@@ -243,47 +229,29 @@ class ExternalCatalogTest {
     @Test
     void theExternalInstancesOfANodeFitItsMetadataBesideTheLargestOwnOnes() {
         Instance large = DB.withMetadata(Map.of("text", "x".repeat(1000)));
-        assertThatThrownBy(
-                        () -> {
-                            for (int i = 0; ; i++) {
-                                registered.register(DB.withId("gone-" + i), ELSEWHERE, catalog, A);
-                                registered.deregister(DB.withId("gone-" + i).key(), catalog, A, 0);
-                                registered.register(large.withId("db-" + i), ELSEWHERE, catalog, A);
-                            }
-                        })
-                .hasMessageContaining(
-                        "bytes, more than the limit of " + Limits.FULL_EXTERNAL_BYTES);
-        assertThat(
-                        registered.register(
-                                large.withId("db-0")
-                                        .withVersion("v".repeat(128))
-                                        .withMetadata(
-                                                Map.of(
-                                                        "a",
-                                                        "x".repeat(1000),
-                                                        "b",
-                                                        "x".repeat(1000))),
-                                ELSEWHERE,
-                                catalog,
-                                A))
+        assertThatThrownBy(() -> {
+                    for (int i = 0; ; i++) {
+                        registered.register(DB.withId("gone-" + i), ELSEWHERE, catalog, A);
+                        registered.deregister(DB.withId("gone-" + i).key(), catalog, A, 0);
+                        registered.register(large.withId("db-" + i), ELSEWHERE, catalog, A);
+                    }
+                })
+                .hasMessageContaining("bytes, more than the limit of " + Limits.FULL_EXTERNAL_BYTES);
+        assertThat(registered.register(
+                        large.withId("db-0")
+                                .withVersion("v".repeat(128))
+                                .withMetadata(Map.of("a", "x".repeat(1000), "b", "x".repeat(1000))),
+                        ELSEWHERE,
+                        catalog,
+                        A))
                 .as("a change still fits")
                 .isTrue();
-        List<Instance> own =
-                IntStream.range(0, 63)
-                        .mapToObj(
-                                i ->
-                                        Instance.of("own", "" + i, "host", 80)
-                                                .withMetadata(large.metadata()))
-                        .toList();
+        List<Instance> own = IntStream.range(0, 63)
+                .mapToObj(i -> Instance.of("own", "" + i, "host", 80).withMetadata(large.metadata()))
+                .toList();
 
-        byte[] content =
-                TestRecords.encode(
-                        new NodeMetadata(
-                                1,
-                                new TreeMap<>(),
-                                own,
-                                List.copyOf(registered.records()),
-                                List.of()));
+        byte[] content = TestRecords.encode(
+                new NodeMetadata(1, new TreeMap<>(), own, List.copyOf(registered.records()), List.of()));
 
         assertThat(content.length).isGreaterThan(Limits.NODE_METADATA_BYTES - 3000);
         assertThat(TestRecords.decode(1, content, reason -> {}).externalInstances())
@@ -300,7 +268,8 @@ class ExternalCatalogTest {
 
         assertThat(registered.register(DOWN, ELSEWHERE, catalog, A)).isTrue();
         assertThat(registered.deregister(DB.key(), catalog, A, 0)).isTrue();
-        assertThat(registered.register(DB.withId("more"), ELSEWHERE, catalog, A)).isTrue();
+        assertThat(registered.register(DB.withId("more"), ELSEWHERE, catalog, A))
+                .isTrue();
     }
 
     private CatalogSnapshot set(Member member) {
@@ -323,8 +292,7 @@ class ExternalCatalogTest {
     }
 
     private static Member registrar(NodeId id, ExternalInstance... external) {
-        var metadata =
-                new NodeMetadata(1, new TreeMap<>(), List.of(), List.of(external), List.of());
+        var metadata = new NodeMetadata(1, new TreeMap<>(), List.of(), List.of(external), List.of());
         return new Member(id, MemberStatus.ALIVE, 1, Optional.of(metadata));
     }
 

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.catalog;
 
 import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -17,21 +16,19 @@ import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** External instances on real nodes. */
 class ExternalInstancesTest {
     private static final Instance DB =
-            Instance.of("db", "db-1", "127.0.0.9", 5432)
-                    .withMetadata(Map.of(Instance.PROBE, "false"));
+            Instance.of("db", "db-1", "127.0.0.9", 5432).withMetadata(Map.of(Instance.PROBE, "false"));
 
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
 
     private final RunningNode registrar = start(config());
     private final RunningNode other = start(withRegistrarAsSeed());
@@ -45,8 +42,7 @@ class ExternalInstancesTest {
         registrar.leave(Duration.ofSeconds(30)).join();
 
         Await.until(
-                "it is an orphan",
-                () -> other.catalog().all("db").stream().anyMatch(entry -> !entry.isRegistered()));
+                "it is an orphan", () -> other.catalog().all("db").stream().anyMatch(entry -> !entry.isRegistered()));
         assertThat(other.select("db").instances()).containsExactly(DB);
         assertThat(other.diagnostics().terminatedInstances()).isEmpty();
         assertThatIllegalStateException()
@@ -58,8 +54,7 @@ class ExternalInstancesTest {
         SiteLink link = Sites.link("us", SiteLink.State.LINKED);
         registrar.externalInstances().announce(link);
         Await.until("the site is known", () -> !other.catalog().sites().isEmpty());
-        assertThat(other.catalog().sites().get(0).links())
-                .containsExactly(new Site.Link(registrar.self(), true, link));
+        assertThat(other.catalog().sites().get(0).links()).containsExactly(new Site.Link(registrar.self(), true, link));
         assertThat(registrar.externalInstances().all()).isEmpty();
     }
 
@@ -81,11 +76,7 @@ class ExternalInstancesTest {
         Instance imported = DB.withRemote(new Instance.Remote("us", true, false, 0));
 
         assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () ->
-                                registrar
-                                        .externalInstances()
-                                        .register(cloudMetadata, ExternalState.ELSEWHERE))
+                .isThrownBy(() -> registrar.externalInstances().register(cloudMetadata, ExternalState.ELSEWHERE))
                 .withMessageContaining("link-local");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> registrar.register(cloudMetadata))
@@ -118,7 +109,9 @@ class ExternalInstancesTest {
         registrar.externalInstances().register(DB, ExternalState.ELSEWHERE);
 
         awaitListed(other, "db", "db-1");
-        Await.until("it runs again", () -> registrar.diagnostics().terminatedInstances().isEmpty());
+        Await.until(
+                "it runs again",
+                () -> registrar.diagnostics().terminatedInstances().isEmpty());
     }
 
     @Test
@@ -126,9 +119,7 @@ class ExternalInstancesTest {
         for (int i = 0; i < 2048; i++) {
             registrar
                     .externalInstances()
-                    .register(
-                            DB.withId("db-" + i).withMetadata(Map.of("k", "v".repeat(180))),
-                            ExternalState.ELSEWHERE);
+                    .register(DB.withId("db-" + i).withMetadata(Map.of("k", "v".repeat(180))), ExternalState.ELSEWHERE);
         }
         awaitAllKnown(registrar, other);
         RunningNode late = start(withRegistrarAsSeed());

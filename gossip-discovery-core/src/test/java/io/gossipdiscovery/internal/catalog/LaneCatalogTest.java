@@ -12,11 +12,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A catalog with lanes, beside a control that has never heard of their nodes. */
 class LaneCatalogTest {
@@ -56,29 +54,21 @@ class LaneCatalogTest {
         for (int step = 0; step < 60; step++) {
             if (running.isEmpty() || random.nextBoolean()) {
                 running.add(
-                        start(
-                                SERVICES.get(random.nextInt(2)),
-                                random.nextBoolean() ? "" : "pr-" + random.nextInt(3)));
+                        start(SERVICES.get(random.nextInt(2)), random.nextBoolean() ? "" : "pr-" + random.nextInt(3)));
             } else {
                 Member it = running.remove(random.nextInt(running.size()));
                 switch (random.nextInt(5)) {
                     case 0 -> set(it, MemberStatus.LEFT);
                     case 1 ->
-                            running.add(
-                                    set(
-                                            withStatus(
-                                                    it,
-                                                    InstanceStatus.values()[
-                                                            random.nextInt(
-                                                                    InstanceStatus.values()
-                                                                            .length)]),
-                                            MemberStatus.ALIVE));
+                        running.add(set(
+                                withStatus(it, InstanceStatus.values()[random.nextInt(InstanceStatus.values().length)]),
+                                MemberStatus.ALIVE));
                     case 2 -> running.add(set(it, MemberStatus.SUSPECT));
                     default ->
-                            kill(
-                                    it,
-                                    List.of(Result.REFUSED, Result.NO_REPLY, Result.ACCEPTED)
-                                            .get(random.nextInt(3)));
+                        kill(
+                                it,
+                                List.of(Result.REFUSED, Result.NO_REPLY, Result.ACCEPTED)
+                                        .get(random.nextInt(3)));
                 }
             }
             pass(Duration.ofSeconds(random.nextInt(10) == 0 ? 200 : 15));
@@ -92,14 +82,10 @@ class LaneCatalogTest {
             }
             for (Member it : running) {
                 it.laneInstances()
-                        .forEach(
-                                instance ->
-                                        assertThat(
-                                                        catalog.inLane(
-                                                                instance.service(),
-                                                                it.lane().orElseThrow()))
-                                                .extracting(CatalogEntry::instance)
-                                                .contains(instance));
+                        .forEach(instance -> assertThat(catalog.inLane(
+                                        instance.service(), it.lane().orElseThrow()))
+                                .extracting(CatalogEntry::instance)
+                                .contains(instance));
             }
         }
     }
@@ -124,9 +110,7 @@ class LaneCatalogTest {
         assertThat(keeper.catalog().select("orders").instances()).hasSize(1);
 
         Member inLane = member("orders", "pr-42");
-        set(
-                inLane.withMetadata(inLane.metadata().orElseThrow().next(shared.instances())),
-                MemberStatus.ALIVE);
+        set(inLane.withMetadata(inLane.metadata().orElseThrow().next(shared.instances())), MemberStatus.ALIVE);
 
         assertThat(keeper.catalog().all("orders")).isEmpty();
     }
@@ -149,20 +133,17 @@ class LaneCatalogTest {
     }
 
     private List<Instance> usable(String service, String lane) {
-        return Router.create().selectInLane(keeper.catalog().inLane(service, lane)).instances();
+        return Router.create()
+                .selectInLane(keeper.catalog().inLane(service, lane))
+                .instances();
     }
 
     private Member member(String service, String lane) {
         started++;
         String host = "10.0." + started / 250 + "." + (1 + started % 250);
-        NodeMetadata metadata =
-                NodeMetadata.first(lane.isEmpty() ? Map.of() : Map.of(NodeMetadata.LANE, lane))
-                        .next(List.of(Instance.of(service, "id-" + started, host, 8080)));
-        return new Member(
-                new NodeId(Address.of(host, 7946), 1),
-                MemberStatus.ALIVE,
-                0,
-                Optional.of(metadata));
+        NodeMetadata metadata = NodeMetadata.first(lane.isEmpty() ? Map.of() : Map.of(NodeMetadata.LANE, lane))
+                .next(List.of(Instance.of(service, "id-" + started, host, 8080)));
+        return new Member(new NodeId(Address.of(host, 7946), 1), MemberStatus.ALIVE, 0, Optional.of(metadata));
     }
 
     private static Member withStatus(Member member, InstanceStatus status) {

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.catalog;
 
 import static io.gossipdiscovery.internal.balancer.ConnectionFailure.REFUSED;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -18,11 +17,6 @@ import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +24,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which priority each instance gets. Each instance has a number. */
 class RouterTest {
@@ -43,11 +40,7 @@ class RouterTest {
     void eachGroupIsCalledOnlyIfAllBetterOnesAreEmpty() {
         add("up", "suspect", "draining", "dead", "down");
         assertThat(select().leftOut().values())
-                .containsExactly(
-                        InstanceState.SUSPECT,
-                        InstanceState.DRAINING,
-                        InstanceState.DOWN,
-                        InstanceState.DEAD);
+                .containsExactly(InstanceState.SUSPECT, InstanceState.DRAINING, InstanceState.DOWN, InstanceState.DEAD);
 
         for (int best = 0; best <= 3; best++) {
             assertThat(called()).containsExactly(best);
@@ -75,13 +68,11 @@ class RouterTest {
     @Test
     void filtersComeFirstAndAllMustAccept() {
         add("up", "up", "suspect");
-        router =
-                router.withFilter(it -> !it.id().equals("0"))
-                        .withFilter(it -> !it.id().equals("1"));
+        router = router.withFilter(it -> !it.id().equals("0"))
+                .withFilter(it -> !it.id().equals("1"));
 
         assertThat(called()).containsExactly(2);
-        assertThat(select().leftOut().values())
-                .containsExactly(InstanceState.FILTERED, InstanceState.FILTERED);
+        assertThat(select().leftOut().values()).containsExactly(InstanceState.FILTERED, InstanceState.FILTERED);
     }
 
     @Test
@@ -115,11 +106,7 @@ class RouterTest {
     @Test
     void aCallerExplainsItsEjectionsUntilANewProcessHasTheAddress() {
         Balancer<Instance> balancer =
-                new Balancer<>(
-                        Target::of,
-                        new Random(1)::nextDouble,
-                        Balancer.DEFAULT_EJECTION_TIME,
-                        true);
+                new Balancer<>(Target::of, new Random(1)::nextDouble, Balancer.DEFAULT_EJECTION_TIME, true);
         add("up", "up");
         balancer.update(select().candidates(it -> it), 0);
         balancer.start(cart(0), 0).end(REFUSED, 0);
@@ -137,9 +124,7 @@ class RouterTest {
 
     @Test
     void aTargetIgnoresCaseAndTheBracketsOfAnAddress() {
-        assertThat(new Target("[::A]", 80))
-                .isEqualTo(new Target("::a", 80))
-                .hasToString("[::a]:80");
+        assertThat(new Target("[::A]", 80)).isEqualTo(new Target("::a", 80)).hasToString("[::a]:80");
     }
 
     private void add(String... states) {
@@ -152,19 +137,17 @@ class RouterTest {
         if (state.equals("dead")) {
             set(number, "up");
         }
-        Instance instance =
-                switch (state) {
-                    case "draining" -> cart(number).withStatus(InstanceStatus.DRAINING);
-                    case "down" -> cart(number).withStatus(InstanceStatus.DOWN);
-                    default -> cart(number);
-                };
-        MemberStatus status =
-                switch (state) {
-                    case "suspect" -> MemberStatus.SUSPECT;
-                    case "dead" -> MemberStatus.DEAD;
-                    case "left" -> MemberStatus.LEFT;
-                    default -> MemberStatus.ALIVE;
-                };
+        Instance instance = switch (state) {
+            case "draining" -> cart(number).withStatus(InstanceStatus.DRAINING);
+            case "down" -> cart(number).withStatus(InstanceStatus.DOWN);
+            default -> cart(number);
+        };
+        MemberStatus status = switch (state) {
+            case "suspect" -> MemberStatus.SUSPECT;
+            case "dead" -> MemberStatus.DEAD;
+            case "left" -> MemberStatus.LEFT;
+            default -> MemberStatus.ALIVE;
+        };
         members.put(
                 number,
                 new Member(

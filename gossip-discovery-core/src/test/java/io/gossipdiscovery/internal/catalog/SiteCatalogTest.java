@@ -4,7 +4,6 @@ import static io.gossipdiscovery.internal.catalog.Sites.imports;
 import static io.gossipdiscovery.internal.catalog.Sites.link;
 import static io.gossipdiscovery.model.SiteLink.State.DISCONNECTED;
 import static io.gossipdiscovery.model.SiteLink.State.LINKED;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
@@ -14,12 +13,10 @@ import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 class SiteCatalogTest {
     private static final Instance LOCAL = Instance.of("orders", "orders-1", "eu-1", 8080);
@@ -41,19 +38,15 @@ class SiteCatalogTest {
 
     @Test
     void aNameThatIsImportedOnlyForFailoverCanBeCalledButIsNotListed() {
-        Instance only =
-                imports("us", 1).get(0).withRemote(new Instance.Remote("us", false, true, 0));
+        Instance only = imports("us", 1).get(0).withRemote(new Instance.Remote("us", false, true, 0));
         Instance ledger =
-                Instance.of("ledger", "ledger-1", "us-9", 8080)
-                        .withRemote(new Instance.Remote("us", true, false, 0));
+                Instance.of("ledger", "ledger-1", "us-9", 8080).withRemote(new Instance.Remote("us", true, false, 0));
         eu.register(2, List.of(only, ledger), link("us", LINKED));
 
         assertThat(eu.catalog().services()).containsExactly("ledger--us", "orders");
         assertThat(eu.catalog().all("ORDERS--US")).hasSize(1);
         assertThat(eu.catalog().remote("ledger")).isEmpty();
-        assertThat(eu.catalog().all("ledger--us"))
-                .map(CatalogEntry::instance)
-                .containsExactly(ledger);
+        assertThat(eu.catalog().all("ledger--us")).map(CatalogEntry::instance).containsExactly(ledger);
     }
 
     @Test
@@ -65,14 +58,12 @@ class SiteCatalogTest {
 
         eu.setStatus(3, MemberStatus.SUSPECT);
         assertThat(us().state()).isEqualTo(DISCONNECTED);
-        assertThat(states())
-                .containsExactly(InstanceState.SITE_DISCONNECTED, InstanceState.SITE_DISCONNECTED);
+        assertThat(states()).containsExactly(InstanceState.SITE_DISCONNECTED, InstanceState.SITE_DISCONNECTED);
 
         eu.setStatus(3, MemberStatus.DEAD);
         eu.setStatus(2, MemberStatus.DEAD);
         assertThat(us().problems()).containsExactly("no link node of eu replies");
-        assertThat(states())
-                .containsExactly(InstanceState.SITE_DISCONNECTED, InstanceState.SITE_DISCONNECTED);
+        assertThat(states()).containsExactly(InstanceState.SITE_DISCONNECTED, InstanceState.SITE_DISCONNECTED);
     }
 
     @Test
@@ -131,26 +122,17 @@ class SiteCatalogTest {
         eu.run(3, LOCAL.withService("my--orders"), LOCAL.withService("orders--us"));
         eu.register(2, imports("us", 1), link("us", LINKED));
 
-        assertThat(eu.catalog().all("my--orders"))
-                .map(CatalogEntry::site)
-                .containsExactly(Optional.empty());
-        assertThat(eu.catalog().all("orders--us"))
-                .map(CatalogEntry::instance)
-                .isEqualTo(imports("us", 1));
+        assertThat(eu.catalog().all("my--orders")).map(CatalogEntry::site).containsExactly(Optional.empty());
+        assertThat(eu.catalog().all("orders--us")).map(CatalogEntry::instance).isEqualTo(imports("us", 1));
     }
 
     @Test
     void sitesMayUseTheSameIds() {
         eu.run(3, LOCAL);
         eu.register(
-                2,
-                List.of(imports("ap", 1).get(0), imports("us", 1).get(0)),
-                link("us", LINKED),
-                link("ap", LINKED));
+                2, List.of(imports("ap", 1).get(0), imports("us", 1).get(0)), link("us", LINKED), link("ap", LINKED));
 
-        assertThat(eu.catalog().all("orders"))
-                .map(it -> it.instance().name())
-                .containsExactly("orders-1");
+        assertThat(eu.catalog().all("orders")).map(it -> it.instance().name()).containsExactly("orders-1");
         assertThat(eu.catalog().remote("orders"))
                 .map(it -> it.instance().name())
                 .containsExactly("orders--us/orders-1", "orders--ap/orders-1");

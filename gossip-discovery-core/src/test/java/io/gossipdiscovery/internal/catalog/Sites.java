@@ -9,7 +9,6 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.SiteLink;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,8 +36,7 @@ public final class Sites {
     public static SiteLink link(String site, SiteLink.State state) {
         String problem = state == SiteLink.State.DISCONNECTED ? site + " does not answer" : "";
         int order = site.equals("us") ? 0 : 1;
-        return new SiteLink(
-                "eu", site, order, state, Instant.EPOCH, Duration.ofMillis(80), problem);
+        return new SiteLink("eu", site, order, state, Instant.EPOCH, Duration.ofMillis(80), problem);
     }
 
     /** Returns instances of orders in another site, to which the service fails over. */
@@ -55,8 +53,7 @@ public final class Sites {
 
     public void register(int node, List<Instance> imports, SiteLink... links) {
         List<ExternalInstance> external = new ArrayList<>();
-        imports.forEach(
-                it -> external.add(new ExternalInstance(it, ExternalState.ELSEWHERE, 1, false)));
+        imports.forEach(it -> external.add(new ExternalInstance(it, ExternalState.ELSEWHERE, 1, false)));
         set(node, List.of(), external, List.of(links));
     }
 
@@ -65,8 +62,7 @@ public final class Sites {
         set(new Member(member.id(), status, 1, member.metadata()));
     }
 
-    private void set(
-            int node, List<Instance> own, List<ExternalInstance> external, List<SiteLink> links) {
+    private void set(int node, List<Instance> own, List<ExternalInstance> external, List<SiteLink> links) {
         var metadata = new NodeMetadata(1, new TreeMap<>(), own, external, links);
         set(new Member(TestNode.nodeId(node, 1), MemberStatus.ALIVE, 1, Optional.of(metadata)));
     }

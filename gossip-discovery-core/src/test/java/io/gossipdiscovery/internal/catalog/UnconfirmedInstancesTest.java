@@ -19,11 +19,6 @@ import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +27,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a node does with the instances of members that it has lost. Member 1 is the node itself. */
 class UnconfirmedInstancesTest {
@@ -45,8 +43,7 @@ class UnconfirmedInstancesTest {
     private long now = Long.MAX_VALUE - 5;
     private int checks;
     private final Balancer<String> balancer =
-            new Balancer<>(
-                    it -> new Target(it, 8080), () -> 0, Balancer.DEFAULT_EJECTION_TIME, true);
+            new Balancer<>(it -> new Target(it, 8080), () -> 0, Balancer.DEFAULT_EJECTION_TIME, true);
     private boolean isCalling = true;
 
     UnconfirmedInstancesTest() {
@@ -228,7 +225,9 @@ class UnconfirmedInstancesTest {
         }
         pass(A_WHILE);
 
-        assertThat(keeper.catalog().all("orders")).filteredOn(it -> !it.isRegistered()).hasSize(4);
+        assertThat(keeper.catalog().all("orders"))
+                .filteredOn(it -> !it.isRegistered())
+                .hasSize(4);
         assertThat(called()).containsExactly("6", "9");
     }
 
@@ -254,7 +253,9 @@ class UnconfirmedInstancesTest {
         setPorts(Result.ACCEPTED, 2, 3, 4);
         pass(A_WHILE);
 
-        assertThat(keeper.catalog().all("orders")).filteredOn(it -> !it.isRegistered()).hasSize(3);
+        assertThat(keeper.catalog().all("orders"))
+                .filteredOn(it -> !it.isRegistered())
+                .hasSize(3);
         assertThat(called()).containsExactly("9");
     }
 
@@ -273,10 +274,7 @@ class UnconfirmedInstancesTest {
             for (int number = 2; number <= 4; number++) {
                 members.put(
                         number,
-                        member(
-                                number,
-                                status,
-                                List.of(instance(number).withMetadata(Instance.PROBE, "false"))));
+                        member(number, status, List.of(instance(number).withMetadata(Instance.PROBE, "false"))));
             }
             update();
         }
@@ -404,8 +402,9 @@ class UnconfirmedInstancesTest {
 
     @Test
     void servicesBehindOneProxyStayWhileAnotherAgentTakesThemOver() {
-        List<Instance> services =
-                Stream.of("orders", "mail", "stock").map(instance(2)::withService).toList();
+        List<Instance> services = Stream.of("orders", "mail", "stock")
+                .map(instance(2)::withService)
+                .toList();
         register(20, 1, ExternalState.ELSEWHERE, services.subList(0, 2));
         register(21, 1, ExternalState.ELSEWHERE, services.subList(2, 3));
 
@@ -417,12 +416,7 @@ class UnconfirmedInstancesTest {
 
     @Test
     void theServicesOfARestartingAgentKeepTheirCallsInThisSite() {
-        register(
-                10,
-                1,
-                ExternalState.ELSEWHERE,
-                Sites.imports("us", 1),
-                Sites.link("us", SiteLink.State.LINKED));
+        register(10, 1, ExternalState.ELSEWHERE, Sites.imports("us", 1), Sites.link("us", SiteLink.State.LINKED));
         register(20, 1, ExternalState.ELSEWHERE, instances(2, 3));
 
         stop(20);
@@ -520,12 +514,7 @@ class UnconfirmedInstancesTest {
     @Test
     void theImportsOfAStoppedLinkNodeEndWithTheirSiteWhenTheirPortsRefuse() {
         addPeer();
-        register(
-                10,
-                1,
-                ExternalState.ELSEWHERE,
-                Sites.imports("us", 2),
-                Sites.link("us", SiteLink.State.LINKED));
+        register(10, 1, ExternalState.ELSEWHERE, Sites.imports("us", 2), Sites.link("us", SiteLink.State.LINKED));
         stop(10);
         pass(UnconfirmedInstances.EXPIRY.multipliedBy(2));
         assertThat(called()).as("time alone ends nothing").hasSize(2);
@@ -539,8 +528,7 @@ class UnconfirmedInstancesTest {
 
     @ParameterizedTest
     @CsvSource({"us, LINKED, 0", "us, DISCONNECTED, 1", "ap, LINKED, 0", "af, LINKED, 1"})
-    void anImportExpiresIfALinkNodeThatShouldHaveItDoesNot(
-            String site, SiteLink.State state, int left) {
+    void anImportExpiresIfALinkNodeThatShouldHaveItDoesNot(String site, SiteLink.State state, int left) {
         register(
                 10,
                 1,
@@ -558,10 +546,9 @@ class UnconfirmedInstancesTest {
 
     @Test
     void theImportsOfALostLinkNodeShareTheCallsWhileTheirFirstChecksRun() {
-        List<ExternalInstance> imports =
-                Sites.imports("us", 2).stream()
-                        .map(it -> new ExternalInstance(it, ExternalState.ELSEWHERE, 1, false))
-                        .toList();
+        List<ExternalInstance> imports = Sites.imports("us", 2).stream()
+                .map(it -> new ExternalInstance(it, ExternalState.ELSEWHERE, 1, false))
+                .toList();
         List<SiteLink> links = List.of(Sites.link("us", SiteLink.State.LINKED));
         NodeMetadata metadata = new NodeMetadata(1, new TreeMap<>(), List.of(), imports, links);
         for (MemberStatus status : List.of(MemberStatus.ALIVE, MemberStatus.DEAD)) {
@@ -571,16 +558,14 @@ class UnconfirmedInstancesTest {
 
         now += A_WHILE.toNanos(); // no other link node has taken them over
 
-        keeper.checked(
-                (PortCheckScheduler.InstanceCheck) keeper.advance(now).get(0),
-                Result.ACCEPTED,
-                now);
+        keeper.checked((PortCheckScheduler.InstanceCheck) keeper.advance(now).get(0), Result.ACCEPTED, now);
         keeper.advance(now + STEP.toNanos());
 
         assertThat(keeper.catalog().all("orders--us"))
                 .filteredOn(CatalogEntry::isAnswering)
                 .hasSize(1);
-        assertThat(Router.create().select(keeper.catalog(), "orders--us").instances()).hasSize(2);
+        assertThat(Router.create().select(keeper.catalog(), "orders--us").instances())
+                .hasSize(2);
     }
 
     private void lose(int... numbers) {
@@ -609,8 +594,7 @@ class UnconfirmedInstancesTest {
     }
 
     private void pass(Duration time) {
-        Duration step =
-                time.toSeconds() >= 20 && time.toMillisPart() == 0 ? Duration.ofSeconds(1) : STEP;
+        Duration step = time.toSeconds() >= 20 && time.toMillisPart() == 0 ? Duration.ofSeconds(1) : STEP;
         for (long left = time.dividedBy(step); left > 0; left--) {
             now += step.toNanos();
             keeper.lookups().advance(now);
@@ -622,29 +606,20 @@ class UnconfirmedInstancesTest {
                 for (PortCheckScheduler.Check it : due) {
                     var check = (PortCheckScheduler.InstanceCheck) it;
                     checks++;
-                    keeper.checked(
-                            check, ports.getOrDefault(check.instance().id(), Result.ACCEPTED), now);
+                    keeper.checked(check, ports.getOrDefault(check.instance().id(), Result.ACCEPTED), now);
                 }
             }
         }
     }
 
     private void register(
-            int number,
-            long generation,
-            ExternalState state,
-            List<Instance> instances,
-            SiteLink... links) {
-        List<ExternalInstance> external =
-                instances.stream().map(it -> new ExternalInstance(it, state, 1, false)).toList();
+            int number, long generation, ExternalState state, List<Instance> instances, SiteLink... links) {
+        List<ExternalInstance> external = instances.stream()
+                .map(it -> new ExternalInstance(it, state, 1, false))
+                .toList();
         var metadata = new NodeMetadata(1, new TreeMap<>(), List.of(), external, List.of(links));
         members.put(
-                number,
-                new Member(
-                        TestNode.nodeId(number, generation),
-                        MemberStatus.ALIVE,
-                        1,
-                        Optional.of(metadata)));
+                number, new Member(TestNode.nodeId(number, generation), MemberStatus.ALIVE, 1, Optional.of(metadata)));
         update();
     }
 
@@ -677,9 +652,6 @@ class UnconfirmedInstancesTest {
 
     private static Member member(int number, MemberStatus status, List<Instance> instances) {
         return new Member(
-                TestNode.nodeId(number, 1),
-                status,
-                1,
-                Optional.of(new NodeMetadata(1, new TreeMap<>(), instances)));
+                TestNode.nodeId(number, 1), status, 1, Optional.of(new NodeMetadata(1, new TreeMap<>(), instances)));
     }
 }

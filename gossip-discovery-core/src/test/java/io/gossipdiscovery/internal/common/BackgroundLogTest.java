@@ -3,17 +3,15 @@ package io.gossipdiscovery.internal.common;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.transport.Await;
-
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.Logger;
-
-import java.io.ByteArrayOutputStream;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.util.concurrent.CompletableFuture;
 
 @Isolated // replaces System.err
 class BackgroundLogTest {
@@ -26,21 +24,18 @@ class BackgroundLogTest {
 
     @BeforeEach
     void blockTheConsole() {
-        System.setErr(
-                new PrintStream(
-                        new OutputStream() {
-                            @Override
-                            public void write(int value) {
-                                written.write(value);
-                                // Lines of earlier tests may still be queued. They must pass,
-                                // so that the queue is empty when the log blocks.
-                                if (!isBlocked.isDone()
-                                        && written.toString().endsWith("The first line")) {
-                                    isBlocked.complete(null);
-                                    unblock.join();
-                                }
-                            }
-                        }));
+        System.setErr(new PrintStream(new OutputStream() {
+            @Override
+            public void write(int value) {
+                written.write(value);
+                // Lines of earlier tests may still be queued. They must pass,
+                // so that the queue is empty when the log blocks.
+                if (!isBlocked.isDone() && written.toString().endsWith("The first line")) {
+                    isBlocked.complete(null);
+                    unblock.join();
+                }
+            }
+        }));
         log.warn("The first line");
         Await.until("the log is blocked", isBlocked::isDone);
     }
@@ -77,8 +72,6 @@ class BackgroundLogTest {
         unblock.complete(null);
 
         Await.until("all is written", () -> written.toString().contains("Line " + last + "."));
-        assertThat(written.toString())
-                .contains("Dropped 3 log lines")
-                .doesNotContain("Line " + (last + 1) + ".");
+        assertThat(written.toString()).contains("Dropped 3 log lines").doesNotContain("Line " + (last + 1) + ".");
     }
 }

@@ -5,16 +5,14 @@ import static io.gossipdiscovery.internal.config.Setting.PROBE_ATTEMPTS;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 class NodeConfigTest {
     @Test
@@ -28,7 +26,8 @@ class NodeConfigTest {
 
     @Test
     void aPresetCanBeChanged() {
-        NodeConfig config = NodeConfig.local().cluster("shop").bind("10.0.0.7", 7946).seeds("a:1");
+        NodeConfig config =
+                NodeConfig.local().cluster("shop").bind("10.0.0.7", 7946).seeds("a:1");
         assertThat(config.cluster()).isEqualTo("shop");
         assertThat(config.bind().firstPort()).isEqualTo(7946);
         assertThat(config.tuning()).isEqualTo(NodeConfig.local().tuning());
@@ -49,18 +48,12 @@ class NodeConfigTest {
                 .withMessageContaining("suspicion.minimum");
         assertThatIllegalArgumentException()
                 .isThrownBy(
-                        () ->
-                                NodeConfig.lan()
-                                        .bind()
-                                        .withAddress("10.0.0.1")
-                                        .withPorts(70_000, 70_000))
+                        () -> NodeConfig.lan().bind().withAddress("10.0.0.1").withPorts(70_000, 70_000))
                 .withMessageContaining("bind.port");
         assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () ->
-                                NodeConfig.lan()
-                                        .with(PROBE_TIMEOUT, Duration.ofMillis(400))
-                                        .checked())
+                .isThrownBy(() -> NodeConfig.lan()
+                        .with(PROBE_TIMEOUT, Duration.ofMillis(400))
+                        .checked())
                 .withMessageContaining("probe.timeout")
                 .withMessageContaining("probe.interval");
         assertThatIllegalArgumentException()
@@ -85,10 +78,7 @@ class NodeConfigTest {
         Duration timeout = Duration.ofSeconds(1);
         Duration interval = Duration.ofSeconds(5);
         assertThat(NodeConfig.lan().with(PROBE_TIMEOUT, timeout).with(PROBE_INTERVAL, interval))
-                .isEqualTo(
-                        NodeConfig.lan()
-                                .with(PROBE_INTERVAL, interval)
-                                .with(PROBE_TIMEOUT, timeout))
+                .isEqualTo(NodeConfig.lan().with(PROBE_INTERVAL, interval).with(PROBE_TIMEOUT, timeout))
                 .isNotEqualTo(NodeConfig.lan());
     }
 }

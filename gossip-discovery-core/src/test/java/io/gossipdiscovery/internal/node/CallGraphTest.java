@@ -11,20 +11,19 @@ import io.gossipdiscovery.internal.report.metrics.CallGraph;
 import io.gossipdiscovery.internal.report.metrics.CallGraph.Gap;
 import io.gossipdiscovery.internal.report.metrics.CallGraph.Missing;
 import io.gossipdiscovery.internal.transport.Await;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes ask each other for their calls. */
 class CallGraphTest {
 
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
 
     @Test
     @Tag("slow")
@@ -33,13 +32,14 @@ class CallGraphTest {
         RunningNode job = nodes.start(stock);
         Nodes.awaitAllKnown(stock, job);
         job.diagnostics().setApplication("job");
-        Balancer<String> balancer =
-                new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
+        Balancer<String> balancer = new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
         for (int age = 29; age >= 0; age--) {
             balancer.foundNoInstance(System.nanoTime() - TimeUnit.SECONDS.toNanos(age));
         }
         job.diagnostics().add(new NamedBalancer("stock", balancer));
-        Await.until("the caller has the problem", () -> !job.diagnostics().problems().isEmpty());
+        Await.until(
+                "the caller has the problem",
+                () -> !job.diagnostics().problems().isEmpty());
 
         Diagnosis found = stock.diagnostics().diagnose();
 
@@ -80,9 +80,7 @@ class CallGraphTest {
         assertThat(graph.asked()).isEqualTo(4);
         assertThat(graph.missing())
                 .containsExactlyInAnyOrder(
-                        missing(hanging, Gap.SILENT),
-                        missing(nonsense, Gap.INVALID),
-                        missing(old, Gap.TOO_OLD));
+                        missing(hanging, Gap.SILENT), missing(nonsense, Gap.INVALID), missing(old, Gap.TOO_OLD));
     }
 
     private static Missing missing(RunningNode node, Gap gap) {

@@ -5,7 +5,6 @@ import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
 import static io.gossipdiscovery.internal.node.Nodes.awaitStatus;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
 import static io.gossipdiscovery.internal.node.Nodes.member;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
@@ -19,10 +18,6 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +26,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Several nodes over real sockets. */
 class ClusterTest {
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
 
     @Test
     void nodesFindEachOtherAndTheirServices() {
@@ -61,9 +59,7 @@ class ClusterTest {
         one.register(cart);
         awaitListed(two, "cart", "1");
         one.register(cart.withStatus(InstanceStatus.DRAINING));
-        Await.until(
-                "draining",
-                () -> two.catalog().all("cart").stream().allMatch(CatalogEntry::isDraining));
+        Await.until("draining", () -> two.catalog().all("cart").stream().allMatch(CatalogEntry::isDraining));
         awaitListed(two, "cart", "1");
         assertThat(one.deregister(cart)).isTrue();
         assertThat(one.deregister(cart)).isFalse();
@@ -141,11 +137,9 @@ class ClusterTest {
         awaitListed(one, "cart", "before");
         NodeId before = two.self();
         two.close();
-        RunningNode again =
-                nodes.startWith(
-                        config ->
-                                config.bind("127.0.0.1", before.address().port())
-                                        .seeds(one.self().address().toString()));
+        RunningNode again = nodes.startWith(
+                config -> config.bind("127.0.0.1", before.address().port())
+                        .seeds(one.self().address().toString()));
         again.register(instance("cart", "after"));
         awaitListed(one, "cart", "after");
         Await.until(
@@ -160,9 +154,8 @@ class ClusterTest {
     @Test
     void nodesOfAnotherClusterAreIgnored() {
         RunningNode one = nodes.start();
-        RunningNode other =
-                nodes.startWith(
-                        config -> config.cluster("other").seeds(one.self().address().toString()));
+        RunningNode other = nodes.startWith(
+                config -> config.cluster("other").seeds(one.self().address().toString()));
         other.register(instance("cart", "other"));
         Await.until("refused", () -> one.diagnostics().counters().get("rejected.cluster") >= 2);
         assertThat(one.members()).extracting(Member::id).containsExactly(one.self());
@@ -173,13 +166,12 @@ class ClusterTest {
     @Test
     void seedsMayIncludeTheNodeItself() {
         RunningNode one = nodes.start();
-        Address own = new Address(one.self().address().high(), one.self().address().low(), 1);
-        RunningNode two =
-                nodes.add(
-                        RunningNode.start(
-                                one.diagnostics().config(),
-                                List.of(() -> List.of(one.self().address(), own.withPort(2))),
-                                Network.SOCKETS));
+        Address own =
+                new Address(one.self().address().high(), one.self().address().low(), 1);
+        RunningNode two = nodes.add(RunningNode.start(
+                one.diagnostics().config(),
+                List.of(() -> List.of(one.self().address(), own.withPort(2))),
+                Network.SOCKETS));
         awaitAllKnown(one, two);
     }
 

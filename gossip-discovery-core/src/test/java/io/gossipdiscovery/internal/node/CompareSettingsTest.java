@@ -3,38 +3,33 @@ package io.gossipdiscovery.internal.node;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.report.answers.SettingsComparison;
 import io.gossipdiscovery.internal.report.answers.SettingsComparison.Difference;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class CompareSettingsTest {
     private static final String KEY = EncryptionKey.generate();
 
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
 
     @Test
     void theNodeThatDiffersIsNamed() {
         RunningNode one = start();
         RunningNode two = start(one.self().address().toString());
-        RunningNode three =
-                nodes.startWith(
-                        config ->
-                                config.key(KEY)
-                                        .seeds(one.self().address().toString())
-                                        .with(PROBE_INTERVAL, Duration.ofSeconds(1))
-                                        .with(PROBE_TIMEOUT, Duration.ofMillis(200)));
+        RunningNode three = nodes.startWith(config -> config.key(KEY)
+                .seeds(one.self().address().toString())
+                .with(PROBE_INTERVAL, Duration.ofSeconds(1))
+                .with(PROBE_TIMEOUT, Duration.ofMillis(200)));
         awaitAllKnown(one, two, three);
         one.diagnostics().addSetting("library", "1");
         two.diagnostics().addSetting("library", "2");
@@ -64,25 +59,20 @@ class CompareSettingsTest {
         awaitAllKnown(asking, slow);
         CompletableFuture<byte[]> never = new CompletableFuture<>();
         CountDownLatch asked = new CountDownLatch(1);
-        slow.messaging()
-                .respond(
-                        ReadOnlyRequestHandler.QUERY,
-                        query -> {
-                            asked.countDown();
-                            return never.join();
-                        });
-        List<Thread> readers =
-                Stream.generate(() -> new Thread(asking.diagnostics()::compareSettings))
-                        .limit(2 * MessageHandlers.MAX_OPEN_QUERIES)
-                        .toList();
+        slow.messaging().respond(ReadOnlyRequestHandler.QUERY, query -> {
+            asked.countDown();
+            return never.join();
+        });
+        List<Thread> readers = Stream.generate(() -> new Thread(asking.diagnostics()::compareSettings))
+                .limit(2 * MessageHandlers.MAX_OPEN_QUERIES)
+                .toList();
         readers.forEach(Thread::start);
         asked.await();
 
-        assertThat(
-                        asking.messaging()
-                                .query("own", new byte[0], Duration.ofMinutes(1))
-                                .join()
-                                .missing())
+        assertThat(asking.messaging()
+                        .query("own", new byte[0], Duration.ofMinutes(1))
+                        .join()
+                        .missing())
                 .isEmpty();
         assertThat(asking.diagnostics().compareSettings().orElseThrow().missing())
                 .containsExactly(name(slow));

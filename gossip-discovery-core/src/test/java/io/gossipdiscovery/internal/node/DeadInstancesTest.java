@@ -12,11 +12,6 @@ import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
@@ -24,13 +19,18 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Two nodes lose their gossip. Only an instance that may still answer calls stays a last resort.
  */
 @Tag("slow")
 class DeadInstancesTest {
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
+
     private volatile boolean isCut;
     private volatile boolean isStopped;
 
@@ -51,10 +51,7 @@ class DeadInstancesTest {
 
             isCut = true;
 
-            Await.until(
-                    "two are dropped",
-                    () -> caller.catalog().services().size() < 2,
-                    caller::catalog);
+            Await.until("two are dropped", () -> caller.catalog().services().size() < 2, caller::catalog);
             assertThat(caller.catalog().services()).containsExactly("running");
             assertThat(caller.select("running").instances()).hasSize(1);
             assertThat(caller.select("running").isLastResort()).isTrue();
@@ -65,14 +62,13 @@ class DeadInstancesTest {
 
             isCut = false;
 
-            Await.until("all are back", () -> caller.select("closed").instances().size() == 1);
+            Await.until(
+                    "all are back", () -> caller.select("closed").instances().size() == 1);
         }
     }
 
     private GossipDiscovery start(List<Address> seeds) {
-        return nodes.add(
-                RunningNode.start(
-                        NodeConfig.local().cluster("test"), List.of(() -> seeds), new Firewall()));
+        return nodes.add(RunningNode.start(NodeConfig.local().cluster("test"), List.of(() -> seeds), new Firewall()));
     }
 
     /**
@@ -83,21 +79,16 @@ class DeadInstancesTest {
         @Override
         public Transport bind(EventLoopThread loop, InetAddress ip, int port) throws IOException {
             Transport sockets = SOCKETS.bind(loop, ip, port);
-            return (Transport)
-                    Proxy.newProxyInstance(
-                            getClass().getClassLoader(),
-                            new Class<?>[] {Transport.class},
-                            (proxy, method, arguments) ->
-                                    isCut && method.getName().matches("send.*|openLifeline")
-                                            ? null
-                                            : method.invoke(sockets, arguments));
+            return (Transport) Proxy.newProxyInstance(
+                    getClass().getClassLoader(),
+                    new Class<?>[] {Transport.class},
+                    (proxy, method, arguments) -> isCut && method.getName().matches("send.*|openLifeline")
+                            ? null
+                            : method.invoke(sockets, arguments));
         }
 
         @Override
-        public void probe(
-                PortCheckScheduler.Check check,
-                PortProbe.Threads threads,
-                PortProbe.Listener listener) {
+        public void probe(PortCheckScheduler.Check check, PortProbe.Threads threads, PortProbe.Listener listener) {
             if (check.target().host().equals("127.0.0.2")) {
                 listener.ended(TcpProbe.Result.NO_REPLY, null);
             } else if (isStopped) {

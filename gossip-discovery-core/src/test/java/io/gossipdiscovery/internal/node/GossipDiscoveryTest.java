@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.node;
 import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,13 +15,6 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.ServerSocket;
@@ -35,9 +27,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GossipDiscoveryTest {
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
 
     @Test
     void aStartedNodeKnowsItself() {
@@ -55,9 +53,7 @@ class GossipDiscoveryTest {
         RunningNode node = nodes.start();
         node.register(instance("cart", "1"));
         node.register(instance("CART", "1").withVersion("2"));
-        assertThat(node.registered())
-                .singleElement()
-                .returns("2", registered -> registered.version());
+        assertThat(node.registered()).singleElement().returns("2", registered -> registered.version());
     }
 
     @Test
@@ -82,10 +78,9 @@ class GossipDiscoveryTest {
         node.replace(List.of(cart.key()), List.of(stock));
         assertThat(node.registered()).containsExactly(stock);
 
-        List<Instance> tooMany =
-                IntStream.rangeClosed(0, Limits.INSTANCES)
-                        .mapToObj(i -> instance("cart", "" + i))
-                        .toList();
+        List<Instance> tooMany = IntStream.rangeClosed(0, Limits.INSTANCES)
+                .mapToObj(i -> instance("cart", "" + i))
+                .toList();
         assertThatThrownBy(() -> node.replace(List.of(stock.key()), tooMany))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("256");
@@ -136,11 +131,10 @@ class GossipDiscoveryTest {
         RunningNode one = nodes.start();
         CountDownLatch hung = new CountDownLatch(1);
         CountDownLatch over = new CountDownLatch(1);
-        one.watch(
-                catalog -> {
-                    hung.countDown();
-                    awaitUninterrupted(over);
-                });
+        one.watch(catalog -> {
+            hung.countDown();
+            awaitUninterrupted(over);
+        });
         Await.until("it hangs", () -> hung.getCount() == 0);
         CountDownLatch elsewhere = new CountDownLatch(2);
         one.watch(one::catalog, catalog -> elsewhere.countDown(), task -> new Thread(task).start());
@@ -156,20 +150,17 @@ class GossipDiscoveryTest {
     @Test
     void aListenerThatThrowsDoesNotDisturbTheNode() {
         AtomicInteger thrown = new AtomicInteger();
-        SwimListener bad =
-                new MemberListener() {
-                    @Override
-                    public void memberChanged(Member before, Member after) {
-                        thrown.incrementAndGet();
-                        throw new IllegalStateException("on purpose: the test of a bad instrument");
-                    }
-                };
+        SwimListener bad = new MemberListener() {
+            @Override
+            public void memberChanged(Member before, Member after) {
+                thrown.incrementAndGet();
+                throw new IllegalStateException("on purpose: the test of a bad instrument");
+            }
+        };
         RunningNode one = nodes.start(bad);
         RunningNode two = nodes.start(one);
         awaitAllKnown(one, two);
-        assertThat(one.diagnostics().counters().get("failures"))
-                .isPositive()
-                .isLessThanOrEqualTo(thrown.get());
+        assertThat(one.diagnostics().counters().get("failures")).isPositive().isLessThanOrEqualTo(thrown.get());
     }
 
     @Test
@@ -177,12 +168,10 @@ class GossipDiscoveryTest {
         RunningNode one = nodes.start();
         RunningNode two = nodes.start(one);
         // Windows counts CPU time in steps of 16 ms, so the node needs some work.
-        Await.until(
-                "it has used CPU time",
-                () -> {
-                    one.register(instance("busy", "1").withVersion(UUID.randomUUID().toString()));
-                    return one.diagnostics().cpuTime().toNanos() > 0;
-                });
+        Await.until("it has used CPU time", () -> {
+            one.register(instance("busy", "1").withVersion(UUID.randomUUID().toString()));
+            return one.diagnostics().cpuTime().toNanos() > 0;
+        });
         two.register(instance("cart", "2"));
         awaitListed(one, "cart", "2");
         one.close();
@@ -192,8 +181,7 @@ class GossipDiscoveryTest {
         awaitListed(one, "cart", "2");
         assertThat(one.diagnostics().counters().get("udp.received")).isPositive();
         assertThat(one.deregister(instance("cart", "1"))).isFalse();
-        assertThatThrownBy(() -> one.register(instance("cart", "1")))
-                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> one.register(instance("cart", "1"))).isInstanceOf(IllegalStateException.class);
         one.watch(catalog -> {}).close();
         one.leave(Duration.ofSeconds(1)).join();
     }
@@ -209,22 +197,20 @@ class GossipDiscoveryTest {
         // A thread that has done its last work is still listed for a moment.
         Await.until(
                 "no thread of the node is left",
-                () ->
-                        Thread.getAllStackTraces().keySet().stream()
-                                .map(Thread::getName)
-                                .filter(name -> name.startsWith("gossip"))
-                                .noneMatch(name -> name.endsWith("" + address.port())));
+                () -> Thread.getAllStackTraces().keySet().stream()
+                        .map(Thread::getName)
+                        .filter(name -> name.startsWith("gossip"))
+                        .noneMatch(name -> name.endsWith("" + address.port())));
     }
 
     @Test
     void aWatcherMayCloseItsNode() {
         RunningNode node = nodes.start();
         CountDownLatch closed = new CountDownLatch(1);
-        node.watch(
-                catalog -> {
-                    node.close();
-                    closed.countDown();
-                });
+        node.watch(catalog -> {
+            node.close();
+            closed.countDown();
+        });
         Await.until("closed", () -> closed.getCount() == 0);
         assertThat(node.isRunning()).isFalse();
         node.close();
@@ -236,13 +222,12 @@ class GossipDiscoveryTest {
     void aWatcherMayWaitForItsNodeToLeave(boolean direct) {
         RunningNode node = nodes.start();
         CountDownLatch left = new CountDownLatch(1);
-        Consumer<Catalog> leaver =
-                catalog -> {
-                    if (!catalog.services().isEmpty()) {
-                        node.leave(Duration.ofSeconds(30)).join();
-                        left.countDown();
-                    }
-                };
+        Consumer<Catalog> leaver = catalog -> {
+            if (!catalog.services().isEmpty()) {
+                node.leave(Duration.ofSeconds(30)).join();
+                left.countDown();
+            }
+        };
         if (direct) {
             node.watch(node::catalog, leaver, Runnable::run);
         } else {

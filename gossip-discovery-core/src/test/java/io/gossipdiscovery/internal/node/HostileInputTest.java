@@ -4,7 +4,6 @@ import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
 import static io.gossipdiscovery.internal.transport.TestTcpLimits.withFrameTimeout;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
@@ -21,12 +20,6 @@ import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -42,12 +35,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class HostileInputTest {
     private static final String CLUSTER = "test";
     private static final NodeId STRANGER = new NodeId(Address.parse("127.0.0.9:7946"), 1);
 
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
 
     /** Something that another program sends to a node. */
     interface Deed {
@@ -71,15 +69,9 @@ class HostileInputTest {
                 datagram("half a header", DropReason.TRUNCATED, Arrays.copyOf(ping, 4)),
                 datagram("half a packet", DropReason.CORRUPT, half),
                 datagram("another program's", DropReason.FOREIGN, text("d1:ad2:id20:abcdefghij")),
-                datagram(
-                        "another version's",
-                        DropReason.VERSION,
-                        summed(with(with(with(ping, 14, 9), 15, 9), 16, 9))),
+                datagram("another version's", DropReason.VERSION, summed(with(with(with(ping, 14, 9), 15, 9), 16, 9))),
                 datagram("an altered byte", DropReason.CORRUPT, with(ping, 20, 99)),
-                datagram(
-                        "an unknown message",
-                        DropReason.UNKNOWN_MESSAGE,
-                        summed(with(ping, 40, 99))),
+                datagram("an unknown message", DropReason.UNKNOWN_MESSAGE, summed(with(ping, 40, 99))),
                 datagram("another cluster's", DropReason.CLUSTER, foreign),
                 datagram("a byte too many", DropReason.OVERSIZED, Arrays.copyOf(ping, 1501)),
                 datagram("far too many", DropReason.OVERSIZED, Arrays.copyOf(ping, 60_000)),
@@ -117,9 +109,7 @@ class HostileInputTest {
         bad.deed().doTo(node);
         String name = Counters.name(bad.counted());
         Await.until(
-                "counted as " + name,
-                () -> node.diagnostics().counters().get(name) > 0,
-                node.diagnostics()::counters);
+                "counted as " + name, () -> node.diagnostics().counters().get(name) > 0, node.diagnostics()::counters);
         assertThat(rejections(node)).isEqualTo(Map.of(name, 1L));
         assertThat(node.diagnostics().counters()).containsEntry("failures", 0L);
         assertThat(node.members()).isEqualTo(members);
@@ -145,18 +135,13 @@ class HostileInputTest {
 
     private GossipDiscovery start(Duration frameTimeout) {
         NodeConfig config = NodeConfig.local().cluster(CLUSTER).bind("127.0.0.1", 0);
-        return nodes.add(
-                RunningNode.start(
-                        config,
-                        List.of(),
-                        Network.sockets(withFrameTimeout(TcpLimits.DEFAULT, frameTimeout))));
+        return nodes.add(RunningNode.start(
+                config, List.of(), Network.sockets(withFrameTimeout(TcpLimits.DEFAULT, frameTimeout))));
     }
 
     private static SortedMap<String, Long> rejections(GossipDiscovery node) {
         SortedMap<String, Long> rejections = new TreeMap<>(node.diagnostics().counters());
-        rejections
-                .entrySet()
-                .removeIf(e -> !e.getKey().startsWith("rejected.") || e.getValue() == 0);
+        rejections.entrySet().removeIf(e -> !e.getKey().startsWith("rejected.") || e.getValue() == 0);
         return rejections;
     }
 
@@ -165,27 +150,21 @@ class HostileInputTest {
     }
 
     private static Case stream(String name, DropReason counted, byte[] bytes) {
-        return new Case(
-                name,
-                counted,
-                node -> {
-                    try (Socket socket = connected(node)) {
-                        socket.getOutputStream().write(bytes);
-                    }
-                });
+        return new Case(name, counted, node -> {
+            try (Socket socket = connected(node)) {
+                socket.getOutputStream().write(bytes);
+            }
+        });
     }
 
     /** Sends these bytes, then waits until the node closes the connection. */
     private static Case silence(String name, byte[] bytes) {
-        return new Case(
-                name,
-                DropReason.TRUNCATED,
-                node -> {
-                    try (Socket socket = connected(node)) {
-                        socket.getOutputStream().write(bytes);
-                        assertThat(socket.getInputStream().read()).as("closed").isEqualTo(-1);
-                    }
-                });
+        return new Case(name, DropReason.TRUNCATED, node -> {
+            try (Socket socket = connected(node)) {
+                socket.getOutputStream().write(bytes);
+                assertThat(socket.getInputStream().read()).as("closed").isEqualTo(-1);
+            }
+        });
     }
 
     private static void echo(GossipDiscovery node) throws IOException {
@@ -228,7 +207,10 @@ class HostileInputTest {
     }
 
     private static byte[] frame(int claimed, byte[] packet) {
-        return ByteBuffer.allocate(8 + packet.length).put(header(claimed)).put(packet).array();
+        return ByteBuffer.allocate(8 + packet.length)
+                .put(header(claimed))
+                .put(packet)
+                .array();
     }
 
     private static byte[] with(byte[] packet, int index, int value) {

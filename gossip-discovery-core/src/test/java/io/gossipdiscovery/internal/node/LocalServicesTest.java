@@ -3,12 +3,12 @@ package io.gossipdiscovery.internal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Instance;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class LocalServicesTest {
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
 
     @Test
     void aRegistrationIsInTheCatalogOnReturnAlsoAfterAnInterrupt() {

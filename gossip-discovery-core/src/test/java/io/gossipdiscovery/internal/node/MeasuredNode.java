@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
@@ -35,7 +34,6 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -85,8 +83,7 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
     private final Queue<Sent> sent = new ArrayDeque<>();
     private final Queue<PortCheckScheduler.InstanceCheck> checks = new ArrayDeque<>();
     private final PacketReader reader = new PacketReader(CONFIG.cluster());
-    private final PacketWriter writer =
-            new PacketWriter(CONFIG.cluster(), WireFormat.MAX_TCP_BYTES);
+    private final PacketWriter writer = new PacketWriter(CONFIG.cluster(), WireFormat.MAX_TCP_BYTES);
 
     /** The one peer that is not scripted, or null. */
     private MeasuredNode partner;
@@ -109,15 +106,7 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
         history = new History(self, () -> Instant.EPOCH.plusNanos(now), () -> 0, it -> {});
         problems = new ProblemMonitor(state, history, () -> {});
         decoder = new MemberDecoder(self.address(), List.<SwimListener>of(state, history)::forEach);
-        swim =
-                new Swim(
-                        self,
-                        CONFIG,
-                        WireVersions.CURRENT,
-                        RecordCodec.HINTS,
-                        new Random(number),
-                        this,
-                        decoder);
+        swim = new Swim(self, CONFIG, WireVersions.CURRENT, RecordCodec.HINTS, new Random(number), this, decoder);
         handle(() -> swim.start(now, List.of()));
     }
 
@@ -140,29 +129,18 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
     /** Measures a second in which the node probes one peer, and answers the probe of another. */
     Cost idleSecond(int repeats) {
         return measure(
-                repeats,
-                () ->
-                        receive(
-                                TransportKind.UDP,
-                                id(FIRST_PEER),
-                                new Message.Ping(now, swim.viewHash(), 1)));
+                repeats, () -> receive(TransportKind.UDP, id(FIRST_PEER), new Message.Ping(now, swim.viewHash(), 1)));
     }
 
     /** Measures a second in which the node hears of one changed value, and passes it on. */
     Cost change(int repeats) {
         NodeId peer = id(FIRST_PEER);
-        Cost cost =
-                measure(
-                        repeats,
-                        () -> {
-                            MemberMetadata next = metadata(0, ++version);
-                            List<RecordKey> changed = List.of(next.records().get(0).key());
-                            Rumor rumor =
-                                    instances == 1
-                                            ? next.toRumor(peer)
-                                            : next.toDelta(peer, version - 1, changed);
-                            receive(TransportKind.UDP, peer, new Message.Gossip(), rumor);
-                        });
+        Cost cost = measure(repeats, () -> {
+            MemberMetadata next = metadata(0, ++version);
+            List<RecordKey> changed = List.of(next.records().get(0).key());
+            Rumor rumor = instances == 1 ? next.toRumor(peer) : next.toDelta(peer, version - 1, changed);
+            receive(TransportKind.UDP, peer, new Message.Gossip(), rumor);
+        });
         assertThat(state.catalog().all("service-0-0").get(0).instance().metadata())
                 .containsValue("" + version);
         return cost;
@@ -181,40 +159,22 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
      */
     Cost readCalls(int pages, int seconds, CallReport report) {
         callReport = new ReadOnlyRequest.Calls(0).encodeResponse(report);
-        SharedResult<Boolean> graph =
-                new SharedResult<>(
-                        () -> {
-                            CallSurvey survey =
-                                    new CallSurvey(
-                                            state.members(),
-                                            state.catalog(),
-                                            any -> false,
-                                            Instant.EPOCH);
-                            List<NodeId> asked =
-                                    survey.toAsk().stream()
-                                            .map(Member::id)
-                                            .filter(it -> !it.equals(self))
-                                            .toList();
-                            var query =
-                                    new Message.Query(
-                                            now,
-                                            DiagnosisSource.QUERY,
-                                            new ReadOnlyRequest.Calls(survey.phase()).encode());
-                            handle(
-                                    () ->
-                                            swim.query(
-                                                    now,
-                                                    query,
-                                                    asked,
-                                                    Duration.ofSeconds(2).toNanos()));
-                            return CompletableFuture.completedFuture(true);
-                        });
+        SharedResult<Boolean> graph = new SharedResult<>(() -> {
+            CallSurvey survey = new CallSurvey(state.members(), state.catalog(), any -> false, Instant.EPOCH);
+            List<NodeId> asked = survey.toAsk().stream()
+                    .map(Member::id)
+                    .filter(it -> !it.equals(self))
+                    .toList();
+            var query =
+                    new Message.Query(now, DiagnosisSource.QUERY, new ReadOnlyRequest.Calls(survey.phase()).encode());
+            handle(() -> swim.query(now, query, asked, Duration.ofSeconds(2).toNanos()));
+            return CompletableFuture.completedFuture(true);
+        });
         return measure(
                 seconds,
-                () ->
-                        IntStream.range(0, pages)
-                                .filter(page -> (page + now / 1_000_000_000) % 2 == 0)
-                                .forEach(page -> graph.get(now)));
+                () -> IntStream.range(0, pages)
+                        .filter(page -> (page + now / 1_000_000_000) % 2 == 0)
+                        .forEach(page -> graph.get(now)));
     }
 
     /** Returns the bytes of all packets that this node has sent and received. */
@@ -249,16 +209,10 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
         for (int first = SURVIVORS; first < all; first += DEATHS_PER_PACKET) {
             for (int reporter = 0; reporter < 2; reporter++) {
                 NodeId from = id(FIRST_PEER + reporter);
-                Rumor[] reports =
-                        IntStream.range(first, Math.min(all, first + DEATHS_PER_PACKET))
-                                .mapToObj(
-                                        it ->
-                                                new Rumor.Suspect(
-                                                        id(FIRST_PEER + it),
-                                                        1,
-                                                        from,
-                                                        FailureEvidence.CONNECTION_REFUSED))
-                                .toArray(Rumor[]::new);
+                Rumor[] reports = IntStream.range(first, Math.min(all, first + DEATHS_PER_PACKET))
+                        .mapToObj(it ->
+                                new Rumor.Suspect(id(FIRST_PEER + it), 1, from, FailureEvidence.CONNECTION_REFUSED))
+                        .toArray(Rumor[]::new);
                 receive(TransportKind.UDP, from, new Message.Gossip(), reports);
             }
             answerChecks();
@@ -266,9 +220,7 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
         while (!checks.isEmpty()) {
             answerChecks();
         }
-        assertThat(
-                        state.catalog().services().stream()
-                                .flatMap(it -> state.catalog().all(it).stream()))
+        assertThat(state.catalog().services().stream().flatMap(it -> state.catalog().all(it).stream()))
                 .hasSize(SURVIVORS * instances);
         return new Cost(allocatedBytes, packets, cpuNanos / 1e3);
     }
@@ -290,10 +242,7 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
             operation.run();
             run(Duration.ofSeconds(1));
         }
-        return new Cost(
-                (double) allocatedBytes / repeats,
-                (double) packets / repeats,
-                cpuNanos / 1e3 / repeats);
+        return new Cost((double) allocatedBytes / repeats, (double) packets / repeats, cpuNanos / 1e3 / repeats);
     }
 
     private static NodeId id(int number) {
@@ -316,9 +265,8 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
         List<Instance> all = new ArrayList<>();
         for (int i = 0; i < instances; i++) {
             String service = "service-" + peer / replicas + "-" + i;
-            all.add(
-                    Instance.of(service, "id-" + peer, host, 8000 + i)
-                            .withMetadata(Map.of("value", i == 0 ? "" + version : "")));
+            all.add(Instance.of(service, "id-" + peer, host, 8000 + i)
+                    .withMetadata(Map.of("value", i == 0 ? "" + version : "")));
         }
         return new MemberMetadata(
                 version,
@@ -348,12 +296,8 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
                         new NodeId(it.to, 1),
                         new Message.QueryResponse(query.sequence(), callReport));
             } else if (packet.message() instanceof Message.Ping ping) {
-                long hash =
-                        partner == null || peers > 0 ? swim.viewHash() : partner.swim.viewHash();
-                receive(
-                        it.transport,
-                        new NodeId(it.to, 1),
-                        new Message.Ack(ping.sequence(), hash, 1));
+                long hash = partner == null || peers > 0 ? swim.viewHash() : partner.swim.viewHash();
+                receive(it.transport, new NodeId(it.to, 1), new Message.Ack(ping.sequence(), hash, 1));
             }
         }
     }
@@ -387,9 +331,10 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
     private void send(TransportKind transport, Address to, ByteBuffer packet) {
         packets++;
         sentBytes += packet.remaining();
-        sent.add(
-                new Sent(
-                        transport, to, ByteBuffer.allocate(packet.remaining()).put(packet).flip()));
+        sent.add(new Sent(
+                transport,
+                to,
+                ByteBuffer.allocate(packet.remaining()).put(packet).flip()));
     }
 
     @Override

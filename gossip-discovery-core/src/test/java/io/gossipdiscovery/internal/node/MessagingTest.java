@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.node;
 
 import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,10 +12,6 @@ import io.gossipdiscovery.internal.node.callbacks.SubscriberQueue;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.messaging.QueryResponses;
 import io.gossipdiscovery.messaging.UserEvent;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,12 +22,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class MessagingTest {
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final byte[] NOTHING = {};
 
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
 
     @Test
     void allNodesGetEachEventOnceAndInOrder() {
@@ -73,12 +71,9 @@ class MessagingTest {
     void subscribersThatFailOrEndDoNotStopOthers() {
         GossipDiscovery one = nodes.start();
         Queue<String> received = new ConcurrentLinkedQueue<>();
-        one.messaging()
-                .subscribe(
-                        "test",
-                        event -> {
-                            throw new IllegalStateException("a subscriber that fails");
-                        });
+        one.messaging().subscribe("test", event -> {
+            throw new IllegalStateException("a subscriber that fails");
+        });
         one.messaging().subscribe("test", event -> received.add("ended")).close();
         one.messaging().subscribe("test", event -> received.add("running"));
         one.messaging().publish("test", NOTHING);
@@ -100,9 +95,7 @@ class MessagingTest {
         int fitting = (int) (CallbackQueue.MAX_WAITING_BYTES / Limits.PAYLOAD_BYTES);
 
         for (long number = 1; number <= fitting + 2; number++) {
-            queue.eventReceived(
-                    new UserEvent(
-                            publisher.self(), number, "test", new byte[Limits.PAYLOAD_BYTES]));
+            queue.eventReceived(new UserEvent(publisher.self(), number, "test", new byte[Limits.PAYLOAD_BYTES]));
         }
         end.countDown();
         queue.shutDown();
@@ -119,12 +112,11 @@ class MessagingTest {
     void aNodeThatPublishesTooMuchGetsAnError() {
         GossipDiscovery one = nodes.start();
         byte[] large = new byte[Limits.PAYLOAD_BYTES];
-        assertThatThrownBy(
-                        () -> {
-                            while (true) {
-                                one.messaging().publish("test", large);
-                            }
-                        })
+        assertThatThrownBy(() -> {
+                    while (true) {
+                        one.messaging().publish("test", large);
+                    }
+                })
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("Publish fewer or smaller events");
     }
@@ -137,30 +129,18 @@ class MessagingTest {
         all[0].messaging().respond("name", query -> bytes("zero"));
         all[1].messaging().respond("name", query -> query);
         Queue<String> single = new ConcurrentLinkedQueue<>();
-        QueryResponses responses =
-                all[1].messaging()
-                        .query(
-                                "name",
-                                bytes("one"),
-                                member -> true,
-                                (member, response) -> single.add(text(response)),
-                                LONG)
-                        .join();
+        QueryResponses responses = all[1].messaging()
+                .query("name", bytes("one"), member -> true, (member, response) -> single.add(text(response)), LONG)
+                .join();
         assertThat(responses.missing()).isEmpty();
         assertThat(responses.responses()).hasSize(2);
         assertThat(responses.responses().get(all[0].self())).isEqualTo(bytes("zero"));
         assertThat(responses.responses().get(all[1].self())).isEqualTo(bytes("one"));
         Await.until("both were passed on", () -> single.size() == 2);
 
-        QueryResponses carts =
-                all[2].messaging()
-                        .query(
-                                "name",
-                                NOTHING,
-                                member -> !member.instances().isEmpty(),
-                                (member, response) -> {},
-                                LONG)
-                        .join();
+        QueryResponses carts = all[2].messaging()
+                .query("name", NOTHING, member -> !member.instances().isEmpty(), (member, response) -> {}, LONG)
+                .join();
         assertThat(carts.responses()).containsOnlyKeys(all[0].self());
     }
 
@@ -168,13 +148,10 @@ class MessagingTest {
     void aQueryNamesMembersThatDoNotRespond() {
         GossipDiscovery[] all = three();
         CountDownLatch end = new CountDownLatch(1);
-        all[0].messaging()
-                .respond(
-                        "test",
-                        query -> {
-                            awaitUninterruptibly(end);
-                            return NOTHING;
-                        });
+        all[0].messaging().respond("test", query -> {
+            awaitUninterruptibly(end);
+            return NOTHING;
+        });
         all[1].messaging().respond("test", query -> new byte[Limits.PAYLOAD_BYTES]);
         QueryResponses responses =
                 all[2].messaging().query("test", NOTHING, Duration.ofSeconds(3)).join();
@@ -187,8 +164,7 @@ class MessagingTest {
     void aClosedNodeSendsNothing() {
         GossipDiscovery one = nodes.start();
         one.close();
-        assertThatThrownBy(() -> one.messaging().publish("test", NOTHING))
-                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> one.messaging().publish("test", NOTHING)).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> one.messaging().query("test", NOTHING, LONG))
                 .isInstanceOf(IllegalStateException.class);
     }

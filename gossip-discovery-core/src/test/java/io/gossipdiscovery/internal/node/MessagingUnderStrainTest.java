@@ -8,22 +8,22 @@ import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.messaging.UserEvent;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Messages in bursts, at a stop, and while code of the application is stuck. */
 class MessagingUnderStrainTest {
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final byte[] NOTHING = {};
 
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
+
     private final RunningNode one = nodes.start();
     private final AtomicInteger received = new AtomicInteger();
     private final AtomicInteger losses = new AtomicInteger();
@@ -54,14 +54,13 @@ class MessagingUnderStrainTest {
     void eachAcceptedEventOfABurstArrives() {
         countEvents();
         CompletableFuture<Void> isSlow = new CompletableFuture<>();
-        SwimListener slowAtFirst =
-                new SwimListener() {
-                    @Override
-                    public void eventReceived(UserEvent event) {
-                        isSlow.complete(null);
-                        release.join();
-                    }
-                };
+        SwimListener slowAtFirst = new SwimListener() {
+            @Override
+            public void eventReceived(UserEvent event) {
+                isSlow.complete(null);
+                release.join();
+            }
+        };
         // Its event loop sends nothing during the burst.
         RunningNode publisher = nodes.start(one, slowAtFirst);
         Nodes.awaitAllKnown(one, publisher);
@@ -87,13 +86,10 @@ class MessagingUnderStrainTest {
 
     @Test
     void aStuckSubscriberDelaysNoWatcherAndNoQuery() {
-        one.messaging()
-                .subscribe(
-                        "test",
-                        event -> {
-                            received.incrementAndGet();
-                            release.join();
-                        });
+        one.messaging().subscribe("test", event -> {
+            received.incrementAndGet();
+            release.join();
+        });
         one.messaging().respond("name", query -> query);
         AtomicReference<Catalog> watched = new AtomicReference<>(CatalogSnapshot.empty());
         one.watch(watched::set);
@@ -103,19 +99,17 @@ class MessagingUnderStrainTest {
         one.register(Nodes.instance("cart", "1"));
 
         Await.until("the watcher is called", () -> watched.get().services().contains("cart"));
-        assertThat(one.messaging().query("name", NOTHING, LONG).join().responses()).hasSize(1);
+        assertThat(one.messaging().query("name", NOTHING, LONG).join().responses())
+                .hasSize(1);
     }
 
     @Test
     void aStuckHandlerDelaysNoEventAndNoComparisonOfSettings() {
         countEvents();
-        one.messaging()
-                .respond(
-                        "stuck",
-                        query -> {
-                            release.join();
-                            return null;
-                        });
+        one.messaging().respond("stuck", query -> {
+            release.join();
+            return null;
+        });
         one.messaging().query("stuck", NOTHING, LONG);
 
         one.messaging().publish("test", NOTHING);
@@ -128,19 +122,13 @@ class MessagingUnderStrainTest {
     void answersForAStuckCallbackDoNotPileUp() {
         one.messaging().respond("name", query -> query);
 
-        assertThatThrownBy(
-                        () -> {
-                            for (int i = 0; i < 900; i++) {
-                                one.messaging()
-                                        .query(
-                                                "name",
-                                                NOTHING,
-                                                any -> true,
-                                                (member, answer) -> release.join(),
-                                                LONG)
-                                        .join();
-                            }
-                        })
+        assertThatThrownBy(() -> {
+                    for (int i = 0; i < 900; i++) {
+                        one.messaging()
+                                .query("name", NOTHING, any -> true, (member, answer) -> release.join(), LONG)
+                                .join();
+                    }
+                })
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("queries");
     }

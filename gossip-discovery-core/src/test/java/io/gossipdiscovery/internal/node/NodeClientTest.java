@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.node;
 
 import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -18,11 +17,6 @@ import io.gossipdiscovery.internal.transport.Frame;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -32,11 +26,15 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class NodeClientTest {
     private static final String KEY = EncryptionKey.generate();
 
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
 
     private final NodeClient reader = new NodeClient(config(KEY));
 
@@ -61,12 +59,12 @@ class NodeClientTest {
         killed.close();
         Nodes.awaitStatus(one, address, MemberStatus.DEAD);
 
-        MemberDetails report =
-                reader.request(one.self().address(), new ReadOnlyRequest.Details(address))
-                        .orElseThrow();
+        MemberDetails report = reader.request(one.self().address(), new ReadOnlyRequest.Details(address))
+                .orElseThrow();
         assertThat(report.status()).isEqualTo(MemberStatus.DEAD);
         assertThat(report.history()).last().asString().contains("declared dead by this node");
-        assertThat(reader.request(one.self().address(), new ReadOnlyRequest.Traffic())).hasSize(1);
+        assertThat(reader.request(one.self().address(), new ReadOnlyRequest.Traffic()))
+                .hasSize(1);
     }
 
     @Test
@@ -83,8 +81,7 @@ class NodeClientTest {
         assertThatExceptionOfType(NodeClient.WrongKeyException.class)
                 .isThrownBy(() -> new NodeClient(config(EncryptionKey.generate())).members(node));
         NodeConfig withSeed = config(EncryptionKey.generate()).seeds(node.toString());
-        assertThatExceptionOfType(NodeClient.WrongKeyException.class)
-                .isThrownBy(new NodeClient(withSeed)::catalog);
+        assertThatExceptionOfType(NodeClient.WrongKeyException.class).isThrownBy(new NodeClient(withSeed)::catalog);
     }
 
     @Test
@@ -95,7 +92,8 @@ class NodeClientTest {
             FutureTask<?> reading = new FutureTask<>(() -> reader.members(address));
             new Thread(reading).start();
             try (Socket socket = server.accept()) {
-                byte[] frame = Frame.PACKET.wrap(ByteBuffer.allocate(Frame.MAX_BYTES)).array();
+                byte[] frame =
+                        Frame.PACKET.wrap(ByteBuffer.allocate(Frame.MAX_BYTES)).array();
                 socket.getOutputStream().write(frame, 0, 8);
                 Await.until("the reader gives up", () -> !canWrite(socket));
             }
@@ -130,9 +128,7 @@ class NodeClientTest {
         String seed = node.self().address().toString();
         NodeClient reader = new NodeClient(config(KEY).seeds("127.0.0.1:1", seed));
         assertThat(reader.catalog().services()).containsExactly("cart");
-        assertThatIOException()
-                .isThrownBy(this.reader::catalog)
-                .withMessage("the seeds lead to no address");
+        assertThatIOException().isThrownBy(this.reader::catalog).withMessage("the seeds lead to no address");
     }
 
     @Test

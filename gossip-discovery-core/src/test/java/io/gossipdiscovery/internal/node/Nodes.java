@@ -9,10 +9,6 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
-
-import org.junit.jupiter.api.extension.AfterEachCallback;
-import org.junit.jupiter.api.extension.ExtensionContext;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,6 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Nodes on loopback, closed after each test. */
 public final class Nodes implements AfterEachCallback {
@@ -87,7 +85,9 @@ public final class Nodes implements AfterEachCallback {
     }
 
     public static Optional<Member> member(GossipDiscovery node, Address address) {
-        return node.members().stream().filter(m -> m.id().address().equals(address)).findAny();
+        return node.members().stream()
+                .filter(m -> m.id().address().equals(address))
+                .findAny();
     }
 
     private static Set<Address> live(GossipDiscovery node) {

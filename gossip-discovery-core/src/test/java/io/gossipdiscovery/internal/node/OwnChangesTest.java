@@ -7,18 +7,17 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class OwnChangesTest {
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
 
     @Test
     void aNodeSeesEachOfItsChangesAtOnceAndAPeerSeesTheLast() {
@@ -33,23 +32,16 @@ class OwnChangesTest {
                 case 0 -> node.register(instance.withMetadata("step", "" + step));
                 case 1 -> node.register(instance.withStatus(InstanceStatus.DOWN));
                 case 2 -> node.deregister(instance);
-                case 3 ->
-                        node.replace(
-                                List.of(instance.key()),
-                                List.of(Nodes.instance("orders", "orders-0")));
+                case 3 -> node.replace(List.of(instance.key()), List.of(Nodes.instance("orders", "orders-0")));
                 default -> node.drain(Duration.ZERO);
             }
-            assertThat(listed(node))
-                    .as("step %d of seed %d", step, seed)
-                    .hasSameElementsAs(node.registered());
+            assertThat(listed(node)).as("step %d of seed %d", step, seed).hasSameElementsAs(node.registered());
         }
 
         Await.until("the peer agrees, seed " + seed, () -> listed(peer).equals(listed(node)));
     }
 
     private static Set<Instance> listed(GossipDiscovery node) {
-        return node.catalog().all("orders").stream()
-                .map(CatalogEntry::instance)
-                .collect(Collectors.toSet());
+        return node.catalog().all("orders").stream().map(CatalogEntry::instance).collect(Collectors.toSet());
     }
 }

@@ -1,18 +1,12 @@
 package io.gossipdiscovery.internal.node;
 
 import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,9 +16,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 class PeerSearchTest {
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
 
     @Test
     void aFileThatIsWrittenLaterLeadsToTheCluster(@TempDir Path directory) throws IOException {
@@ -43,16 +41,14 @@ class PeerSearchTest {
         RunningNode node = nodes.startWith(config -> config.seeds(gone, stranger));
         Await.until(
                 "both reasons are known",
-                () ->
-                        node.diagnostics()
-                                .explainSeeds()
-                                .equals(
-                                        List.of(
-                                                gone + " (connection refused)",
-                                                stranger
-                                                        + " (connected, but no reply: it cannot reach this node at "
-                                                        + node.self().address()
-                                                        + ", or is not in this cluster)")),
+                () -> node.diagnostics()
+                        .explainSeeds()
+                        .equals(List.of(
+                                gone + " (connection refused)",
+                                stranger
+                                        + " (connected, but no reply: it cannot reach this node at "
+                                        + node.self().address()
+                                        + ", or is not in this cluster)")),
                 node.diagnostics()::explainSeeds);
     }
 
@@ -70,13 +66,12 @@ class PeerSearchTest {
     void aNodeWithoutPeersAsksAgainAfterAFailure() {
         RunningNode one = nodes.start();
         AtomicInteger calls = new AtomicInteger();
-        SeedSource unreliable =
-                () -> {
-                    if (calls.incrementAndGet() == 1) {
-                        throw new IllegalStateException("on purpose: the first lookup fails");
-                    }
-                    return List.of(one.self().address());
-                };
+        SeedSource unreliable = () -> {
+            if (calls.incrementAndGet() == 1) {
+                throw new IllegalStateException("on purpose: the first lookup fails");
+            }
+            return List.of(one.self().address());
+        };
         awaitAllKnown(one, start(unreliable));
     }
 
@@ -85,16 +80,15 @@ class PeerSearchTest {
         RunningNode one = nodes.start();
         CountDownLatch called = new CountDownLatch(1);
         CompletableFuture<String> end = new CompletableFuture<>();
-        SeedSource hanging =
-                () -> {
-                    called.countDown();
-                    try {
-                        TimeUnit.DAYS.sleep(1);
-                    } catch (InterruptedException e) {
-                        end.complete("interrupted");
-                    }
-                    return List.of();
-                };
+        SeedSource hanging = () -> {
+            called.countDown();
+            try {
+                TimeUnit.DAYS.sleep(1);
+            } catch (InterruptedException e) {
+                end.complete("interrupted");
+            }
+            return List.of();
+        };
         SeedSource known = Seeds.parse(one.self().address().toString());
 
         RunningNode two = start(hanging, known);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.ProblemKind;
-
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,8 +20,7 @@ class ProblemMonitorTest {
         "BRIDGE_OPEN, 10.0.0.1:7946, false, true",
         "BRIDGE_OPEN, 10.0.0.2:7946, false, false"
     })
-    void aNodeLogsTheProblemsThatConcernIt(
-            ProblemKind kind, String subject, boolean affectsCalls, boolean isLogged) {
+    void aNodeLogsTheProblemsThatConcernIt(ProblemKind kind, String subject, boolean affectsCalls, boolean isLogged) {
         Problem problem = new Problem(kind, subject, affectsCalls, "Summary.", "Detail.");
 
         assertThat(ProblemMonitor.isLogged(problem, Address.parse("10.0.0.1:7946")))

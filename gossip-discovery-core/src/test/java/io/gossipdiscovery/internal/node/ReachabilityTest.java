@@ -4,23 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.transport.Await;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class ReachabilityTest {
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
 
     @Test
     @Tag("slow")
     void aWrongAdvertisedAddressIsNoticed() {
         GossipDiscovery one = nodes.start();
-        GossipDiscovery two =
-                nodes.startWith(
-                        config ->
-                                config.bind(it -> it.withAdvertisedAddress("127.0.0.3"))
-                                        .seeds(one.self().address().toString()));
+        GossipDiscovery two = nodes.startWith(config -> config.bind(it -> it.withAdvertisedAddress("127.0.0.3"))
+                .seeds(one.self().address().toString()));
 
         Await.until("it is unreached", two.diagnostics()::isUnreached, two.diagnostics()::counters);
 

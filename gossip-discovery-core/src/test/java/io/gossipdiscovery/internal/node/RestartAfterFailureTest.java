@@ -15,12 +15,6 @@ import io.gossipdiscovery.messaging.QueryResponses;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -30,13 +24,19 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An {@link OutOfMemoryError} interrupts the event loop of a node. */
 class RestartAfterFailureTest {
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final byte[] NOTHING = {};
 
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
+
     private final GossipDiscovery peer = nodes.start();
     private final AtomicInteger refusedBinds = new AtomicInteger();
     private volatile boolean mayBind = true;
@@ -77,12 +77,9 @@ class RestartAfterFailureTest {
         CompletableFuture<EventsLost> there = new CompletableFuture<>();
         node.messaging().onEventsLost(here::complete);
         peer.messaging().onEventsLost(there::complete);
-        peer.messaging()
-                .respond(
-                        "never",
-                        query -> {
-                            throw new IllegalStateException("no answer");
-                        });
+        peer.messaging().respond("never", query -> {
+            throw new IllegalStateException("no answer");
+        });
         CompletableFuture<QueryResponses> open = node.messaging().query("never", NOTHING, LONG);
 
         fail();
@@ -99,8 +96,7 @@ class RestartAfterFailureTest {
 
         assertThat(node.diagnostics().failure()).get().asString().contains("OutOfMemoryError");
         assertThat(node.select("stock").entries()).hasSize(1);
-        assertThatThrownBy(() -> node.messaging().publish("test", NOTHING))
-                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> node.messaging().publish("test", NOTHING)).isInstanceOf(IllegalStateException.class);
         assertThat(node.awaitVisible(1, LONG)).isCompletedExceptionally();
 
         mayBind = true;
@@ -138,12 +134,10 @@ class RestartAfterFailureTest {
         for (Starved it : all) {
             Await.until(
                     "the node restarts at its port after a shortage from step " + it.firstStep,
-                    () ->
-                            !it.node.self().equals(it.first)
-                                    && it.node.diagnostics().failure().isEmpty(),
+                    () -> !it.node.self().equals(it.first)
+                            && it.node.diagnostics().failure().isEmpty(),
                     it.node.diagnostics()::failure);
-            assertThat(it.steps.getAndSet(Integer.MIN_VALUE))
-                    .isGreaterThan(Math.min(2, it.firstStep));
+            assertThat(it.steps.getAndSet(Integer.MIN_VALUE)).isGreaterThan(Math.min(2, it.firstStep));
         }
         peer.register(Nodes.instance("prices", "1"));
         for (Starved it : all) {
@@ -153,12 +147,9 @@ class RestartAfterFailureTest {
             String suffix = "-" + it.first.address().port();
             Await.until(
                     "no thread is left",
-                    () ->
-                            Thread.getAllStackTraces().keySet().stream()
-                                    .noneMatch(
-                                            thread ->
-                                                    thread.getName().endsWith(suffix)
-                                                            || thread.getName().equals("gossip")));
+                    () -> Thread.getAllStackTraces().keySet().stream()
+                            .noneMatch(thread -> thread.getName().endsWith(suffix)
+                                    || thread.getName().equals("gossip")));
         }
     }
 
@@ -212,38 +203,31 @@ class RestartAfterFailureTest {
     private void fail() {
         long failures = node.diagnostics().counters().get("failures");
         node.messaging().publish("fail", NOTHING);
-        Await.until(
-                "it has failed", () -> node.diagnostics().counters().get("failures") > failures);
+        Await.until("it has failed", () -> node.diagnostics().counters().get("failures") > failures);
     }
 
     private GossipDiscovery start() {
-        Network network =
-                (loop, ip, port) -> {
-                    if (!mayBind) {
-                        refusedBinds.incrementAndGet();
-                        throw new IOException("a test");
-                    }
-                    return Network.SOCKETS.bind(loop, ip, port);
-                };
+        Network network = (loop, ip, port) -> {
+            if (!mayBind) {
+                refusedBinds.incrementAndGet();
+                throw new IOException("a test");
+            }
+            return Network.SOCKETS.bind(loop, ip, port);
+        };
         return start(network);
     }
 
     private GossipDiscovery start(Network network) {
-        SwimListener failing =
-                new SwimListener() {
-                    @Override
-                    public void eventReceived(UserEvent event) {
-                        if (event.name().equals("fail")) {
-                            throw new OutOfMemoryError("a test");
-                        }
-                    }
-                };
+        SwimListener failing = new SwimListener() {
+            @Override
+            public void eventReceived(UserEvent event) {
+                if (event.name().equals("fail")) {
+                    throw new OutOfMemoryError("a test");
+                }
+            }
+        };
         Seeds seeds = Seeds.parse(List.of(peer.self().address().toString()));
-        return nodes.add(
-                RunningNode.start(
-                        NodeConfig.local().cluster("test").bind("127.0.0.1", 0),
-                        List.of(seeds),
-                        network,
-                        failing));
+        return nodes.add(RunningNode.start(
+                NodeConfig.local().cluster("test").bind("127.0.0.1", 0), List.of(seeds), network, failing));
     }
 }

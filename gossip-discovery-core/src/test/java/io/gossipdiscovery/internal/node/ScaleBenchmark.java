@@ -1,10 +1,9 @@
 package io.gossipdiscovery.internal.node;
 
-import org.junit.jupiter.api.Test;
-
 import java.lang.management.ManagementFactory;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /** Prints what one node costs among 100, 1,000 and 10,000 scripted members. */
 class ScaleBenchmark {
@@ -16,8 +15,7 @@ class ScaleBenchmark {
         MeasuredNode node = MeasuredNode.among(1_000, 1);
         node.change(WARM_UP_REPEATS);
         node.idleSecond(WARM_UP_REPEATS);
-        System.out.println(
-                "| members | idle second, CPU µs | change, CPU µs | heap, MB | join, kB |");
+        System.out.println("| members | idle second, CPU µs | change, CPU µs | heap, MB | join, kB |");
         IntStream.of(100, 1_000, 10_000).forEach(ScaleBenchmark::measure);
     }
 

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.node;
 
 import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
@@ -12,14 +11,6 @@ import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.messaging.Messaging;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -29,6 +20,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Neither a blocked log nor code of the application stops work that others depend on. The tests
@@ -40,7 +37,8 @@ class SharedThreadsTest {
     private static final Duration LONG = Duration.ofSeconds(30);
     private static final byte[] NOTHING = {};
 
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
 
     private final PrintStream console = System.err;
     private final CompletableFuture<Void> isBlocked = new CompletableFuture<>();
@@ -55,33 +53,28 @@ class SharedThreadsTest {
 
         /** Adds a watcher in which this part runs the given code once the node has a service. */
         void add(GossipDiscovery node, Runnable code) {
-            Runnable ifRegistered =
-                    () -> {
-                        if (!node.catalog().services().isEmpty()) {
-                            code.run();
-                        }
-                    };
+            Runnable ifRegistered = () -> {
+                if (!node.catalog().services().isEmpty()) {
+                    code.run();
+                }
+            };
             Consumer<Object> watcher = any -> ifRegistered.run();
             switch (this) {
                 case SUPPLIER ->
-                        node.watch(
-                                () -> {
-                                    ifRegistered.run();
-                                    return node.catalog();
-                                },
-                                any -> {},
-                                NEW_THREAD);
+                    node.watch(
+                            () -> {
+                                ifRegistered.run();
+                                return node.catalog();
+                            },
+                            any -> {},
+                            NEW_THREAD);
                 case EXECUTOR ->
-                        node.watch(
-                                node::catalog,
-                                any -> {},
-                                task -> {
-                                    ifRegistered.run();
-                                    task.run();
-                                });
+                    node.watch(node::catalog, any -> {}, task -> {
+                        ifRegistered.run();
+                        task.run();
+                    });
                 case WATCHER_ON_A_THREAD_OF_THE_NODE -> node.watch(watcher::accept);
-                case WATCHER_ON_THE_CALLING_THREAD ->
-                        node.watch(node::catalog, watcher, Runnable::run);
+                case WATCHER_ON_THE_CALLING_THREAD -> node.watch(node::catalog, watcher, Runnable::run);
             }
         }
     }
@@ -96,20 +89,15 @@ class SharedThreadsTest {
     void aBlockedLogStopsNeitherWatchersNorQueriesNorClosing() {
         GossipDiscovery node = nodes.start();
         node.messaging().respond("echo", query -> query);
-        node.messaging()
-                .respond(
-                        "fail",
-                        query -> {
-                            throw new IllegalStateException("This is logged");
-                        });
-        System.setErr(
-                new PrintStream(
-                        new OutputStream() {
-                            @Override
-                            public void write(int value) {
-                                block();
-                            }
-                        }));
+        node.messaging().respond("fail", query -> {
+            throw new IllegalStateException("This is logged");
+        });
+        System.setErr(new PrintStream(new OutputStream() {
+            @Override
+            public void write(int value) {
+                block();
+            }
+        }));
         // A node with another key causes a warning on the event loop.
         String seed = node.self().address().toString();
         String key = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
@@ -118,7 +106,8 @@ class SharedThreadsTest {
 
         assertThatANewWatcherSeesAChange(node);
         node.messaging().query("fail", NOTHING, LONG);
-        assertThat(node.messaging().query("echo", NOTHING, LONG).join().responses()).hasSize(1);
+        assertThat(node.messaging().query("echo", NOTHING, LONG).join().responses())
+                .hasSize(1);
         assertThat(node.leave(Duration.ZERO)).succeedsWithin(LONG);
     }
 
@@ -139,11 +128,9 @@ class SharedThreadsTest {
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         System.setErr(new PrintStream(log, true));
         GossipDiscovery node = nodes.start();
-        part.add(
-                node,
-                () -> {
-                    throw new AssertionError("Thrown by " + part);
-                });
+        part.add(node, () -> {
+            throw new AssertionError("Thrown by " + part);
+        });
 
         assertThatANewWatcherSeesAChange(node);
         Await.until("it is logged", () -> log.toString().contains("Thrown by " + part));
@@ -152,12 +139,10 @@ class SharedThreadsTest {
     @Test
     void aHandlerThatBlocksDelaysNoOtherHandler() {
         Messaging messaging = nodes.start().messaging();
-        messaging.respond(
-                "slow",
-                query -> {
-                    block();
-                    return query;
-                });
+        messaging.respond("slow", query -> {
+            block();
+            return query;
+        });
         messaging.respond("echo", query -> query);
         messaging.query("slow", NOTHING, LONG);
         Await.until("the handler blocks", isBlocked::isDone);
@@ -168,11 +153,10 @@ class SharedThreadsTest {
     @Test
     void aSeedSourceThatBlocksDelaysNoOtherSource() {
         GossipDiscovery one = nodes.start();
-        SeedSource blocking =
-                () -> {
-                    block();
-                    return List.of();
-                };
+        SeedSource blocking = () -> {
+            block();
+            return List.of();
+        };
         SeedSource working = () -> List.of(one.self().address());
         NodeConfig config = NodeConfig.local().cluster("test").bind("127.0.0.1", 0);
         List<SeedSource> seeds = List.of(blocking, working);
@@ -195,11 +179,10 @@ class SharedThreadsTest {
     private static void assertThatANewWatcherSeesAChange(GossipDiscovery node) {
         AtomicBoolean isCalled = new AtomicBoolean();
         AtomicBoolean hasSeenCart = new AtomicBoolean();
-        node.watch(
-                catalog -> {
-                    isCalled.set(true);
-                    hasSeenCart.set(catalog.services().contains("cart"));
-                });
+        node.watch(catalog -> {
+            isCalled.set(true);
+            hasSeenCart.set(catalog.services().contains("cart"));
+        });
         Await.until("the new watcher is called", isCalled::get);
         node.register(instance("cart", "1"));
         Await.until("the new watcher sees the change", hasSeenCart::get);

@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.node;
 import static io.gossipdiscovery.config.StartFailedException.Reason.BAD_ADDRESS;
 import static io.gossipdiscovery.config.StartFailedException.Reason.NOT_SECURED;
 import static io.gossipdiscovery.config.StartFailedException.Reason.PORT_TAKEN;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -17,7 +16,13 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.transport.Await;
-
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -26,16 +31,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.util.List;
-import java.util.stream.Stream;
-
 class StartTest {
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
 
     static Stream<Arguments> refusals() {
         SecurityConfig auto = NodeConfig.lan().security();
@@ -61,8 +59,7 @@ class StartTest {
             SecurityConfig security,
             StartFailedException.Reason reason,
             String property) {
-        BindConfig place =
-                NodeConfig.lan().bind().withAddress(bind).withAdvertisedAddress(advertised);
+        BindConfig place = NodeConfig.lan().bind().withAddress(bind).withAdvertisedAddress(advertised);
         StartFailedException refusal = refusal(config(place).security(security));
         assertThat(refusal.reason()).isEqualTo(reason);
         assertThat(refusal).hasMessageContaining(property);
@@ -101,8 +98,7 @@ class StartTest {
 
     @Test
     void aWildcardNeedsAnAdvertisedAddress() {
-        BindConfig all =
-                NodeConfig.lan().bind().withAddress("0.0.0.0").withAdvertisedAddress("127.0.0.1");
+        BindConfig all = NodeConfig.lan().bind().withAddress("0.0.0.0").withAdvertisedAddress("127.0.0.1");
         NodeConfig config = config(all).security(it -> it.withMode(SecurityMode.NONE));
         GossipDiscovery one = nodes.add(RunningNode.start(config));
         GossipDiscovery two = nodes.start(one);
@@ -153,8 +149,7 @@ class StartTest {
     }
 
     private void assertTaken(int port) {
-        StartFailedException refusal =
-                refusal(config(NodeConfig.lan().bind().withPorts(port, port)));
+        StartFailedException refusal = refusal(config(NodeConfig.lan().bind().withPorts(port, port)));
         assertThat(refusal.reason()).isEqualTo(PORT_TAKEN);
         assertThat(refusal).hasMessageContaining("bind.port " + port);
     }

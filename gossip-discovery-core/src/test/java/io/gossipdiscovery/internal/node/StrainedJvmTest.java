@@ -21,15 +21,6 @@ import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.Closeable;
 import java.io.File;
 import java.io.FileInputStream;
@@ -58,6 +49,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The application uses up something that the whole JVM shares. Each test has a JVM of its own. */
 @Tag("slow")
@@ -66,8 +64,11 @@ class StrainedJvmTest {
 
     private static String classPath;
 
-    @RegisterExtension final Nodes nodes = new Nodes();
-    @TempDir Path folder;
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
+
+    @TempDir
+    Path folder;
 
     /**
      * Packs the folders of the class path into jars, as an application has them. Loading a class
@@ -80,7 +81,8 @@ class StrainedJvmTest {
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
             if (new File(entry).isDirectory()) {
                 String jar = jars.resolve(entries.size() + ".jar").toString();
-                assertThat(tool.run(System.out, System.err, "cf", jar, "-C", entry, ".")).isZero();
+                assertThat(tool.run(System.out, System.err, "cf", jar, "-C", entry, "."))
+                        .isZero();
                 entries.add(jar);
             } else {
                 entries.add(entry);
@@ -91,26 +93,20 @@ class StrainedJvmTest {
 
     @Test
     void futuresCompleteWhileTheCommonPoolIsFull() throws Exception {
-        run(
-                FullPool.class,
-                "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2",
-                nodes.start());
+        run(FullPool.class, "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2", nodes.start());
     }
 
     @Test
     void aNodeWorksAgainAfterTheHeapWasFull() throws Exception {
         RunningNode peer = nodes.start();
         // Shows that the other node registers its instance, receives packets and learns of changes.
-        peer.messaging()
-                .respond(
-                        "register if you list me",
-                        name -> {
-                            String id = new String(name, StandardCharsets.UTF_8);
-                            if (!peer.select("strained").entries().isEmpty()) {
-                                peer.register(Nodes.instance(id, "1"));
-                            }
-                            return null;
-                        });
+        peer.messaging().respond("register if you list me", name -> {
+            String id = new String(name, StandardCharsets.UTF_8);
+            if (!peer.select("strained").entries().isEmpty()) {
+                peer.register(Nodes.instance(id, "1"));
+            }
+            return null;
+        });
 
         run(FullHeap.class, "-Xmx32m", peer);
     }
@@ -149,8 +145,7 @@ class StrainedJvmTest {
     void aNodeSurvivesARealLimitOfThreads() throws Exception {
         RunningNode peer = nodes.start();
         peer.messaging().subscribe("starved", any -> peer.register(Nodes.instance("new", "1")));
-        String limit =
-                "ulimit -v 12000000 && MALLOC_ARENA_MAX=1 JDK_JAVA_OPTIONS=-Xss256m exec \"$@\"";
+        String limit = "ulimit -v 12000000 && MALLOC_ARENA_MAX=1 JDK_JAVA_OPTIONS=-Xss256m exec \"$@\"";
         run(List.of("sh", "-c", limit, "sh"), FewThreads.class, "-Xmx32m", peer);
     }
 
@@ -170,8 +165,7 @@ class StrainedJvmTest {
         run(List.of(), main, option, seed);
     }
 
-    private void run(List<String> launcher, Class<?> main, String option, RunningNode seed)
-            throws Exception {
+    private void run(List<String> launcher, Class<?> main, String option, RunningNode seed) throws Exception {
         Path output = folder.resolve("output");
         List<String> command = new ArrayList<>(launcher);
         Collections.addAll(
@@ -184,14 +178,15 @@ class StrainedJvmTest {
                 classPath,
                 main.getName(),
                 seed.self().address().toString());
-        Process child =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(output.toFile())
-                        .start();
+        Process child = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         try {
             boolean hasEnded = child.waitFor(2, TimeUnit.MINUTES);
-            assertThat(hasEnded && child.exitValue() == 0).as(Files.readString(output)).isTrue();
+            assertThat(hasEnded && child.exitValue() == 0)
+                    .as(Files.readString(output))
+                    .isTrue();
         } finally {
             child.destroyForcibly();
         }
@@ -239,9 +234,7 @@ class StrainedJvmTest {
     static final class Closing {
         public static void main(String[] arguments) throws Exception {
             RunningNode node = start(arguments[0]);
-            Await.until(
-                    "it has used TCP",
-                    () -> node.diagnostics().counters().get("lifelines.opened") > 0);
+            Await.until("it has used TCP", () -> node.diagnostics().counters().get("lifelines.opened") > 0);
             node.close();
             assertThat(Thread.getAllStackTraces().keySet())
                     .filteredOn(thread -> !thread.isDaemon())
@@ -255,7 +248,8 @@ class StrainedJvmTest {
             NodeConfig config = NodeConfig.local().cluster("test");
             try (RunningNode first = RunningNode.start(config)) {
                 // Loads the classes of a start and of its failure, which needs file descriptors.
-                NodeConfig taken = config.bind("127.0.0.1", first.self().address().port());
+                NodeConfig taken =
+                        config.bind("127.0.0.1", first.self().address().port());
                 assertThat(failureOfStart(taken)).isEqualTo(Reason.PORT_TAKEN);
             }
             List<Closeable> files = new ArrayList<>();
@@ -373,10 +367,7 @@ class StrainedJvmTest {
 
     /** Waits until only the event loop and the supervisor of each node are left. */
     private static void awaitIdleThreadsEnded(int nodes) {
-        Await.until(
-                "the idle threads end",
-                () -> gossipThreads().size() == 2 * nodes,
-                StrainedJvmTest::gossipThreads);
+        Await.until("the idle threads end", () -> gossipThreads().size() == 2 * nodes, StrainedJvmTest::gossipThreads);
     }
 
     static final class FewThreads {
@@ -418,8 +409,7 @@ class StrainedJvmTest {
         }
 
         private static Thread occupy(Semaphore end, long megabytes) {
-            Thread thread =
-                    new Thread(null, end::acquireUninterruptibly, "filler", megabytes << 20);
+            Thread thread = new Thread(null, end::acquireUninterruptibly, "filler", megabytes << 20);
             thread.setDaemon(true);
             thread.start();
             return thread;
@@ -432,21 +422,19 @@ class StrainedJvmTest {
         private static volatile Thread supervisor;
 
         public static void main(String[] arguments) throws Exception {
-            Network network =
-                    (loop, ip, port) -> {
-                        if (!mayBind) {
-                            supervisor = Thread.currentThread();
-                            throw new IOException("a test");
-                        }
-                        return Network.SOCKETS.bind(loop, ip, port);
-                    };
-            SwimListener failing =
-                    new SwimListener() {
-                        @Override
-                        public void eventReceived(UserEvent event) {
-                            throw new OutOfMemoryError("a test");
-                        }
-                    };
+            Network network = (loop, ip, port) -> {
+                if (!mayBind) {
+                    supervisor = Thread.currentThread();
+                    throw new IOException("a test");
+                }
+                return Network.SOCKETS.bind(loop, ip, port);
+            };
+            SwimListener failing = new SwimListener() {
+                @Override
+                public void eventReceived(UserEvent event) {
+                    throw new OutOfMemoryError("a test");
+                }
+            };
             NodeConfig config =
                     NodeConfig.local().cluster("test").bind("127.0.0.1", 0).seeds(List.of());
             RunningNode node = RunningNode.start(config, List.of(), network, failing);
@@ -485,11 +473,9 @@ class StrainedJvmTest {
 
         /** Waits until the supervisor has ended its present pause, and has begun the next one. */
         private static void awaitAttempt() {
-            LongSupplier pauses =
-                    () ->
-                            ManagementFactory.getThreadMXBean()
-                                    .getThreadInfo(supervisor.getId())
-                                    .getWaitedCount();
+            LongSupplier pauses = () -> ManagementFactory.getThreadMXBean()
+                    .getThreadInfo(supervisor.getId())
+                    .getWaitedCount();
             Await.until("it pauses", RestartWithFewFiles::isPausing);
             long before = pauses.getAsLong();
             Await.until("it pauses again", () -> pauses.getAsLong() > before && isPausing());
@@ -529,15 +515,11 @@ class StrainedJvmTest {
         /** The bounded tables of sessions, former members and history are still filling. */
         private static final int BYTES_PER_POD = 4_096;
 
-        private static final NodeConfig CONFIG =
-                NodeConfig.local()
-                        .cluster("churn")
-                        .bind("127.0.0.1", 0)
-                        .security(
-                                NodeConfig.lan()
-                                        .security()
-                                        .withKeys(List.of(EncryptionKey.generate())))
-                        .with(Setting.FORGET_AFTER, Duration.ofSeconds(10));
+        private static final NodeConfig CONFIG = NodeConfig.local()
+                .cluster("churn")
+                .bind("127.0.0.1", 0)
+                .security(NodeConfig.lan().security().withKeys(List.of(EncryptionKey.generate())))
+                .with(Setting.FORGET_AFTER, Duration.ofSeconds(10));
 
         public static void main(String[] arguments) {
             RunningNode node = RunningNode.start(CONFIG.seeds(List.of()));
@@ -558,21 +540,21 @@ class StrainedJvmTest {
 
         private static void batch(RunningNode node) {
             for (int i = 0; i < PODS; i++) {
-                RunningNode pod = RunningNode.start(CONFIG.seeds(node.self().address().toString()));
+                RunningNode pod =
+                        RunningNode.start(CONFIG.seeds(node.self().address().toString()));
                 String id = "pod-" + pod.self().generation();
-                pod.register(Instance.of("orders", id, "127.0.0.1", pod.self().address().port()));
+                pod.register(Instance.of(
+                        "orders", id, "127.0.0.1", pod.self().address().port()));
                 Await.until("the pod is listed", () -> Nodes.ids(node, "orders").contains(id));
                 if (i % 2 == 0) {
                     pod.leave(Duration.ofMillis(100)).join();
                 }
                 pod.close();
                 node.checkNow(pod.self().address());
-                Await.until("the pod is gone", () -> node.select("orders").entries().isEmpty());
+                Await.until(
+                        "the pod is gone", () -> node.select("orders").entries().isEmpty());
             }
-            Await.until(
-                    "the pods are forgotten",
-                    () -> node.members().size() == STAYING,
-                    node::members);
+            Await.until("the pods are forgotten", () -> node.members().size() == STAYING, node::members);
             awaitIdleThreadsEnded(STAYING);
         }
     }

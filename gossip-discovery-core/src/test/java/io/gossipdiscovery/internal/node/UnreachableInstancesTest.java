@@ -1,17 +1,16 @@
 package io.gossipdiscovery.internal.node;
 
 import static io.gossipdiscovery.internal.node.Nodes.instance;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Instance;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class UnreachableInstancesTest {
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
 
     @Test
     void aCallerReportsAnUnreachableInstanceToItsNode() {
@@ -25,10 +24,12 @@ class UnreachableInstancesTest {
 
         cart.diagnostics().reportUnreachable(stock.self(), Instance.of("stock", "9", "1.2.3.4", 5));
         cart.diagnostics().reportUnreachable(stock.self(), wrong);
-        Await.until("stock knows", () -> !stock.diagnostics().unreachableInstances().isEmpty());
+        Await.until(
+                "stock knows", () -> !stock.diagnostics().unreachableInstances().isEmpty());
         assertThat(stock.diagnostics().unreachableInstances()).containsExactly(wrong);
 
         stock.deregister(wrong);
-        Await.until("corrected", () -> stock.diagnostics().unreachableInstances().isEmpty());
+        Await.until(
+                "corrected", () -> stock.diagnostics().unreachableInstances().isEmpty());
     }
 }

@@ -9,7 +9,6 @@ import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,20 +18,19 @@ import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Visibility;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class VisibilityTest {
     private static final Duration LONG = Duration.ofMinutes(1);
 
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
 
     @Test
     void awaitVisibleReturnsWhenAllNodesListTheService() {
@@ -71,9 +69,7 @@ class VisibilityTest {
         awaitListed(all[0], "stock", "1");
         assertThat(all[1].drain(LONG).join()).isEqualTo(new Visibility(2, 2));
         assertThat(all[1].registered())
-                .containsExactly(
-                        cart.withStatus(InstanceStatus.DRAINING),
-                        stock.withStatus(InstanceStatus.DRAINING));
+                .containsExactly(cart.withStatus(InstanceStatus.DRAINING), stock.withStatus(InstanceStatus.DRAINING));
         for (GossipDiscovery node : all) {
             awaitListed(node, "cart", "1");
             assertThat(node.catalog().all("cart")).allMatch(CatalogEntry::isDraining);
@@ -94,31 +90,27 @@ class VisibilityTest {
         // With such slow probes, the closed node stays a member, so the wait cannot end by itself.
 
         GossipDiscovery node =
-                nodes.startWith(
-                        config ->
-                                config.seeds(gone.self().address().toString())
-                                        .with(PROBE_INTERVAL, LONG)
-                                        .with(PROBE_TIMEOUT, LONG.dividedBy(2))
-                                        .with(PROBE_ATTEMPTS, 2)
-                                        .with(PROBE_HELPERS, 0)
-                                        .with(HEALTH_CEILING, 1)
-                                        .with(LIFELINES, 0));
+                nodes.startWith(config -> config.seeds(gone.self().address().toString())
+                        .with(PROBE_INTERVAL, LONG)
+                        .with(PROBE_TIMEOUT, LONG.dividedBy(2))
+                        .with(PROBE_ATTEMPTS, 2)
+                        .with(PROBE_HELPERS, 0)
+                        .with(HEALTH_CEILING, 1)
+                        .with(LIFELINES, 0));
         awaitAllKnown(gone, node);
         gone.close();
         node.register(instance("cart", "1"));
         CompletableFuture<Visibility> wait = node.awaitVisible(1, LONG);
         node.close();
         assertThatThrownBy(wait::join).hasCauseInstanceOf(CancellationException.class);
-        assertThatThrownBy(() -> node.drain(LONG).join())
-                .hasCauseInstanceOf(CancellationException.class);
+        assertThatThrownBy(() -> node.drain(LONG).join()).hasCauseInstanceOf(CancellationException.class);
     }
 
     @Test
     void aFractionIsBetweenZeroAndOne() {
         GossipDiscovery one = nodes.start();
         for (double wrong : new double[] {-0.1, 1.1, Double.NaN}) {
-            assertThatThrownBy(() -> one.awaitVisible(wrong, LONG))
-                    .isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> one.awaitVisible(wrong, LONG)).isInstanceOf(IllegalArgumentException.class);
         }
     }
 
@@ -133,20 +125,14 @@ class VisibilityTest {
     @Test
     void anInstanceThatIsNotUpDoesNotBecomeCallableAtShutdown() {
         GossipDiscovery one = nodes.start();
-        for (InstanceStatus status :
-                List.of(
-                        InstanceStatus.UP,
-                        InstanceStatus.OUT_OF_SERVICE,
-                        InstanceStatus.DOWN,
-                        InstanceStatus.STARTING)) {
+        for (InstanceStatus status : List.of(
+                InstanceStatus.UP, InstanceStatus.OUT_OF_SERVICE, InstanceStatus.DOWN, InstanceStatus.STARTING)) {
             one.register(Nodes.instance("cart", status.name()).withStatus(status));
         }
 
         one.drain(Duration.ZERO).join();
 
-        Await.until(
-                "it drains",
-                () -> one.select("cart").entries().stream().anyMatch(CatalogEntry::isDraining));
+        Await.until("it drains", () -> one.select("cart").entries().stream().anyMatch(CatalogEntry::isDraining));
         assertThat(one.select("cart").entries())
                 .extracting(it -> it.instance().id())
                 .containsExactly("UP");

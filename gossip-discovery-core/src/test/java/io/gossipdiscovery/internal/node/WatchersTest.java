@@ -5,10 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Subscription;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
-
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.ArrayDeque;
@@ -19,6 +15,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated // replaces System.err
 class WatchersTest {
@@ -104,14 +102,12 @@ class WatchersTest {
     void anExecutorThatFailsDoesNotDisturbOtherWatchers() {
         RuntimeException thrown = new IllegalStateException("the application's executor");
         boolean[] fails = {true};
-        watch(
-                seen::add,
-                task -> {
-                    if (fails[0]) {
-                        throw thrown;
-                    }
-                    waiting.add(task);
-                });
+        watch(seen::add, task -> {
+            if (fails[0]) {
+                throw thrown;
+            }
+            waiting.add(task);
+        });
         watch(seen::add, waiting::add);
         runAll();
         fails[0] = false;
@@ -158,14 +154,12 @@ class WatchersTest {
     @Test
     void anExecutorThatRefusesIsTriedAgain() {
         boolean[] open = {false};
-        watch(
-                seen::add,
-                task -> {
-                    if (!open[0]) {
-                        throw new RejectedExecutionException("full");
-                    }
-                    waiting.add(task);
-                });
+        watch(seen::add, task -> {
+            if (!open[0]) {
+                throw new RejectedExecutionException("full");
+            }
+            waiting.add(task);
+        });
         open[0] = true;
         publish(1);
         runAll();

@@ -8,18 +8,16 @@ import io.gossipdiscovery.internal.balancer.Symptom;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.node.MeasuredNode.Cost;
 import io.gossipdiscovery.internal.report.metrics.CallReport;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * While nothing changes, a node's work does not depend on the size of the cluster. When something
@@ -55,28 +53,15 @@ class WorkFollowsChangeTest {
     @Test
     void twentyOpenPagesCostOneSampleEveryTwoSeconds() {
         MeasuredNode node = MeasuredNode.among(1000, 1, 20);
-        Balancer<String> balancer =
-                new Balancer<>(it -> new Target(it, 80), () -> 0.5, Duration.ZERO, true);
+        Balancer<String> balancer = new Balancer<>(it -> new Target(it, 80), () -> 0.5, Duration.ZERO, true);
         long end = Duration.ofMinutes(15).toNanos();
         for (long now = 0; now < end; now += 100_000_000) {
             balancer.start("a", now).end(Outcome.SUCCESS, now + 40_000_000);
         }
-        var callee =
-                new CallReport.Callee(
-                        "a-typical-name",
-                        balancer.window().series(0, end),
-                        10,
-                        Symptom.ERROR,
-                        "",
-                        List.of(),
-                        false);
+        var callee = new CallReport.Callee(
+                "a-typical-name", balancer.window().series(0, end), 10, Symptom.ERROR, "", List.of(), false);
         CallReport report =
-                new CallReport(
-                        "a-typical-name",
-                        Collections.nCopies(10, callee),
-                        callee.series(),
-                        List.of(),
-                        false);
+                new CallReport("a-typical-name", Collections.nCopies(10, callee), callee.series(), List.of(), false);
 
         long start = node.traffic();
         double idlePackets = node.readCalls(0, 60, report).packets();
@@ -85,11 +70,8 @@ class WorkFollowsChangeTest {
         long bytes = (node.traffic() - start - 2 * idleBytes) / 60;
 
         System.out.printf(
-                "Idle: %.1f packets a second. Pages add %.1f queries and %d bytes%n",
-                idlePackets, packets, bytes);
-        assertThat(packets)
-                .as("two members of each application in two seconds")
-                .isBetween(20.0, 50.5);
+                "Idle: %.1f packets a second. Pages add %.1f queries and %d bytes%n", idlePackets, packets, bytes);
+        assertThat(packets).as("two members of each application in two seconds").isBetween(20.0, 50.5);
         assertThat(bytes).isLessThan(300_000);
     }
 
@@ -98,13 +80,9 @@ class WorkFollowsChangeTest {
     @Tag("slow")
     void aLossCostsInProportionToItsSize(int instances, int replicas) {
         IntToDoubleFunction bytes =
-                lost ->
-                        MeasuredNode.among(
-                                        1 + MeasuredNode.SURVIVORS + lost / instances,
-                                        instances,
-                                        replicas)
-                                .massLoss()
-                                .allocatedBytes();
+                lost -> MeasuredNode.among(1 + MeasuredNode.SURVIVORS + lost / instances, instances, replicas)
+                        .massLoss()
+                        .allocatedBytes();
         bytes.applyAsDouble(400); // loads the classes
 
         // The smaller loss comes last, so that it is the one to gain from the compiler's progress.
@@ -120,10 +98,7 @@ class WorkFollowsChangeTest {
      * the compiler removes allocations while the test runs.
      */
     private static void assertGrowth(
-            MeasuredNode large,
-            Function<MeasuredNode, Cost> operation,
-            double maxBytes,
-            double maxPackets) {
+            MeasuredNode large, Function<MeasuredNode, Cost> operation, double maxBytes, double maxPackets) {
         MeasuredNode small = MeasuredNode.among(20, 1);
         double[] bytes = new double[ROUNDS];
         double[] packets = new double[ROUNDS];

@@ -2,30 +2,25 @@ package io.gossipdiscovery.internal.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 
 class SharedResultTest {
 
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final List<CompletableFuture<String>> fetches = new ArrayList<>();
-    private final SharedResult<String> shared =
-            new SharedResult<>(
-                    () -> {
-                        fetches.add(new CompletableFuture<>());
-                        return fetches.get(fetches.size() - 1);
-                    });
+    private final SharedResult<String> shared = new SharedResult<>(() -> {
+        fetches.add(new CompletableFuture<>());
+        return fetches.get(fetches.size() - 1);
+    });
 
     @Test
     void readersGetTheRecentResultWhileTheNextOneIsFetched() {
-        assertThat(shared.get(0))
-                .isSameAs(shared.get(2 * SECOND))
-                .matches(it -> it.isPending(2 * SECOND));
+        assertThat(shared.get(0)).isSameAs(shared.get(2 * SECOND)).matches(it -> it.isPending(2 * SECOND));
         fetches.get(0).complete("first");
 
         assertThat(shared.get(3 * SECOND).now()).isEqualTo("first");
@@ -54,11 +49,9 @@ class SharedResultTest {
 
     @Test
     void aNodeThatCannotAskHasNoResult() {
-        SharedResult<String> closed =
-                new SharedResult<>(
-                        () -> {
-                            throw new IllegalStateException("closed");
-                        });
+        SharedResult<String> closed = new SharedResult<>(() -> {
+            throw new IllegalStateException("closed");
+        });
 
         assertThat(closed.get(0).await(0)).isNull();
     }

@@ -2,13 +2,11 @@ package io.gossipdiscovery.internal.swim;
 
 import static io.gossipdiscovery.internal.config.Setting.BYTES_PER_SECOND;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
-
 import org.junit.jupiter.api.Test;
 
 class ByteLimitTest {
@@ -32,8 +30,7 @@ class ByteLimitTest {
         assertThat(node.gossipThrottled).isPositive();
         assertThat(node.takeSent(Message.Gossip.class)).isEmpty();
         node.run(2_000);
-        assertThat(node.sentRumors(Rumor.Alive.class))
-                .contains(new Rumor.Alive(TestNode.nodeId(3, 1), 2));
+        assertThat(node.sentRumors(Rumor.Alive.class)).contains(new Rumor.Alive(TestNode.nodeId(3, 1), 2));
     }
 
     @Test
@@ -45,9 +42,7 @@ class ByteLimitTest {
             node.receive(TestNode.nodeId(2, 1), new Message.Ping(i, 0, 0));
         }
         node.sent.clear();
-        node.receive(
-                TestNode.nodeId(2, 1),
-                new Rumor.Suspect(TestNode.SELF, 1, TestNode.nodeId(2, 1), NO_REPLY));
+        node.receive(TestNode.nodeId(2, 1), new Rumor.Suspect(TestNode.SELF, 1, TestNode.nodeId(2, 1), NO_REPLY));
         node.run(20);
         assertThat(node.sentRumors(Rumor.Alive.class)).contains(new Rumor.Alive(TestNode.SELF, 2));
     }

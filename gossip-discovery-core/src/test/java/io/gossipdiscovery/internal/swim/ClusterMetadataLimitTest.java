@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.swim;
 
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.catalog.records.TestRecords;
@@ -14,14 +13,12 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** The metadata of all members together cannot use up the memory of a node. */
 @Tag("slow")
@@ -39,9 +36,7 @@ class ClusterMetadataLimitTest {
     void metadataBeyondTheLimitIsRefusedButItsOwnerIsAMember() {
         receiveLargeMetadata();
         assertThat(node.rejections).isNotEmpty().containsOnly(DropReason.METADATA_LIMIT);
-        assertThat(node.members())
-                .hasSize(2 + TOO_MANY)
-                .allMatch(member -> member.status() == MemberStatus.ALIVE);
+        assertThat(node.members()).hasSize(2 + TOO_MANY).allMatch(member -> member.status() == MemberStatus.ALIVE);
         assertThat(largeMembers()).hasSize(TOO_MANY - node.rejections.size());
     }
 
@@ -82,8 +77,7 @@ class ClusterMetadataLimitTest {
         receiveLargeMetadata();
         node.receive(A, new Rumor.Left(large(1), 1, 0));
         node.rejections.clear();
-        byte[] twiceAsLarge =
-                encodeLargeMetadata(Map.of("a", "", "b", "", "c", "", "d", "", "e", ""));
+        byte[] twiceAsLarge = encodeLargeMetadata(Map.of("a", "", "b", "", "c", "", "d", "", "e", ""));
 
         node.receiveByTcp(A, new Message.Gossip(), new Rumor.Metadata(large(1), 2, twiceAsLarge));
 
@@ -115,10 +109,9 @@ class ClusterMetadataLimitTest {
      * Returns metadata that needs far more memory than its encoded size: it has 256 tiny instances.
      */
     private static byte[] encodeLargeMetadata(Map<String, String> entries) {
-        List<Instance> instances =
-                IntStream.range(0, Limits.INSTANCES)
-                        .mapToObj(i -> Instance.of("s", "" + i, "h", 1).withMetadata(entries))
-                        .toList();
+        List<Instance> instances = IntStream.range(0, Limits.INSTANCES)
+                .mapToObj(i -> Instance.of("s", "" + i, "h", 1).withMetadata(entries))
+                .toList();
         return TestRecords.encode(new NodeMetadata(1, new TreeMap<>(), instances));
     }
 }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.swim;
 
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -14,15 +13,13 @@ import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
+import org.junit.jupiter.api.Test;
 
 /** What a node tells read-only clients about its contact with others. */
 class DetailsTest {
@@ -85,10 +82,7 @@ class DetailsTest {
         TestNode node = TestNode.withMembers(A);
         PacketWriter writer = new PacketWriter(CLUSTER, 1400);
         writer.begin(CLIENT, WireFormat.ANY_GENERATION, new Message.ReadRequest(new byte[] {1}));
-        return node
-                .swim
-                .answerReader(node.now, CLIENT.address(), writer.finish(), responder)
-                .stream()
+        return node.swim.answerReader(node.now, CLIENT.address(), writer.finish(), responder).stream()
                 .map(it -> new PacketReader(CLUSTER).read(TransportKind.TCP, SELF.address(), it))
                 .map(Packet::message)
                 .toList();

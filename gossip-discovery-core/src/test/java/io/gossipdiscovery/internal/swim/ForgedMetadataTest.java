@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.swim;
 
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.catalog.records.TestRecords;
@@ -10,16 +9,14 @@ import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A member forges the metadata of another one once. All nodes return to the true metadata. */
 class ForgedMetadataTest {
@@ -34,18 +31,9 @@ class ForgedMetadataTest {
     /** The forged port decides whether the forged or the true metadata wins a tie. */
     static Stream<Arguments> forgeries() {
         return Stream.of(0, 800)
-                .flatMap(
-                        textBytes ->
-                                Stream.of(1, VICTIMS.size())
-                                        .flatMap(
-                                                victims ->
-                                                        IntStream.range(1, 5)
-                                                                .mapToObj(
-                                                                        port ->
-                                                                                Arguments.of(
-                                                                                        textBytes,
-                                                                                        victims,
-                                                                                        port))));
+                .flatMap(textBytes -> Stream.of(1, VICTIMS.size())
+                        .flatMap(victims ->
+                                IntStream.range(1, 5).mapToObj(port -> Arguments.of(textBytes, victims, port))));
     }
 
     @ParameterizedTest(name = "3 texts of {0} bytes, {1} victims, port {2}")
@@ -78,10 +66,7 @@ class ForgedMetadataTest {
         Instance real = register(textBytes);
 
         for (int more : List.of(0, 5)) {
-            forge(
-                    VICTIMS.subList(0, victims),
-                    metadata(OWNER).version() + more,
-                    real.withPort(port));
+            forge(VICTIMS.subList(0, victims), metadata(OWNER).version() + more, real.withPort(port));
             assertHealed(real);
         }
     }
@@ -90,8 +75,7 @@ class ForgedMetadataTest {
     private Instance register(int textBytes) {
         String text = "x".repeat(textBytes);
         Instance real =
-                Instance.of("orders", "1", "10.0.0.1", 8080)
-                        .withMetadata(Map.of("a", text, "b", text, "c", text));
+                Instance.of("orders", "1", "10.0.0.1", 8080).withMetadata(Map.of("a", text, "b", text, "c", text));
         cluster.register(OWNER, real);
         cluster.run(2);
         return real;
@@ -99,14 +83,10 @@ class ForgedMetadataTest {
 
     /** Sends an announcement, because its receivers do not pass it on. */
     private void forge(List<NodeId> receivers, long version, Instance instance) {
-        byte[] content =
-                TestRecords.encode(new NodeMetadata(version, new TreeMap<>(), List.of(instance)));
+        byte[] content = TestRecords.encode(new NodeMetadata(version, new TreeMap<>(), List.of(instance)));
         for (NodeId receiver : receivers) {
             cluster.send(
-                    LIAR,
-                    receiver,
-                    new Message.Announcement(),
-                    List.of(new Rumor.Metadata(OWNER, version, content)));
+                    LIAR, receiver, new Message.Announcement(), List.of(new Rumor.Metadata(OWNER, version, content)));
         }
     }
 
@@ -114,7 +94,8 @@ class ForgedMetadataTest {
         cluster.run(15);
         for (NodeId node : NODES) {
             assertThat(metadata(node).instances()).as("at %s", node).containsExactly(real);
-            assertThat(cluster.node(node).viewHash()).isEqualTo(cluster.node(OWNER).viewHash());
+            assertThat(cluster.node(node).viewHash())
+                    .isEqualTo(cluster.node(OWNER).viewHash());
         }
     }
 

@@ -4,7 +4,6 @@ import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.metadata;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.DropReason;
@@ -17,11 +16,9 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.junit.jupiter.api.Test;
-
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** Invalid and forged rumors. A node replaces what others write in its name. */
 class ForgedRumorTest {

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.swim;
 
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -9,11 +8,9 @@ import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /** A node that gets no replies is isolated. It declares nobody dead for a while. */
 class IsolationTest {
@@ -56,8 +53,8 @@ class IsolationTest {
             node.sent.clear();
             node.run(1_000);
             for (TestNode.Sent sent : List.copyOf(node.sent)) {
-                boolean isAnswering =
-                        IntStream.of(members).anyMatch(m -> sent.to().equals(member(m).address()));
+                boolean isAnswering = IntStream.of(members)
+                        .anyMatch(m -> sent.to().equals(member(m).address()));
                 if (isAnswering && sent.message() instanceof Message.Ping ping) {
                     node.receive(new NodeId(sent.to(), 1), new Message.Ack(ping.sequence(), 0, 0));
                 }

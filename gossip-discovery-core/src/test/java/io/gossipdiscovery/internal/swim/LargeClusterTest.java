@@ -1,13 +1,11 @@
 package io.gossipdiscovery.internal.swim;
 
 import static io.gossipdiscovery.internal.swim.TestContext.nodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

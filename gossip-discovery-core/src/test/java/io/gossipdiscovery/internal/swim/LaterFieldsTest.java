@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.swim;
 
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.catalog.records.InstanceCodec;
@@ -13,17 +12,15 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.SiteLink;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * This release plays the older node. The bytes are those of a later release, which has added fields
@@ -35,8 +32,7 @@ class LaterFieldsTest {
     private static final Instance OWN = Instance.of("shop", "shop-1", "10.9.0.1", 80);
     private static final Instance EXTERNAL = Instance.of("db", "db-1", "10.9.0.2", 5432);
     private static final Instance IMPORTED =
-            Instance.of("orders", "orders-1", "10.8.0.1", 80)
-                    .withRemote(new Instance.Remote("us", true, true, 0));
+            Instance.of("orders", "orders-1", "10.8.0.1", 80).withRemote(new Instance.Remote("us", true, true, 0));
     private static final SiteLink LINK =
             new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, "");
 
@@ -71,9 +67,7 @@ class LaterFieldsTest {
     void aStateOfALaterReleaseCountsAsSilent() {
         node.receive(OWNER, metadata(1, new byte[0], 99));
 
-        assertThat(node.member(OWNER).links())
-                .map(SiteLink::state)
-                .containsExactly(SiteLink.State.DISCONNECTED);
+        assertThat(node.member(OWNER).links()).map(SiteLink::state).containsExactly(SiteLink.State.DISCONNECTED);
     }
 
     private void assertKnown(long version) {
@@ -96,16 +90,15 @@ class LaterFieldsTest {
 
     private static Rumor.Metadata metadata(long version, byte[] later, int linkState) {
         byte[] link = {2, 'e', 'u', 2, 'u', 's', 0, (byte) linkState, 0, 0, 0, 100};
-        byte[] content =
-                join(
-                        new byte[] {1, 1}, // the wire versions
-                        join(new byte[] {1}, instance(OWN, later)),
-                        join(new byte[] {2}, external(EXTERNAL, later)),
-                        join(new byte[] {32 + 2}, external(IMPORTED, later)),
-                        join(new byte[] {3}, group(link, later)),
-                        // Two records of a later kind make the metadata large enough for deltas.
-                        join(new byte[] {9}, group(new byte[127])),
-                        join(new byte[] {32 + 9}, group(new byte[127])));
+        byte[] content = join(
+                new byte[] {1, 1}, // the wire versions
+                join(new byte[] {1}, instance(OWN, later)),
+                join(new byte[] {2}, external(EXTERNAL, later)),
+                join(new byte[] {32 + 2}, external(IMPORTED, later)),
+                join(new byte[] {3}, group(link, later)),
+                // Two records of a later kind make the metadata large enough for deltas.
+                join(new byte[] {9}, group(new byte[127])),
+                join(new byte[] {32 + 9}, group(new byte[127])));
         return new Rumor.Metadata(OWNER, version, content);
     }
 

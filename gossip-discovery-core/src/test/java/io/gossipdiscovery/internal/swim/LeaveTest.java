@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.swim;
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -11,10 +10,8 @@ import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.Arrays;
+import org.junit.jupiter.api.Test;
 
 /** A leaving node informs the others before it stops. */
 class LeaveTest {
@@ -61,15 +58,12 @@ class LeaveTest {
         node.swim.leave(node.now, 0);
         node.run(0);
         int maxPackets = LEAVE_PACKETS_PER_ROUND + 3; // 3 members have a lifeline to this node
-        assertThat(node.sentRumors(Rumor.Left.class))
-                .hasSizeBetween(LEAVE_PACKETS_PER_ROUND, maxPackets);
+        assertThat(node.sentRumors(Rumor.Left.class)).hasSizeBetween(LEAVE_PACKETS_PER_ROUND, maxPackets);
         node.run(200);
         for (NodeId member : members) {
             assertThat(node.sent)
                     .filteredOn(packet -> packet.to().equals(member.address()))
-                    .filteredOn(
-                            packet ->
-                                    packet.rumors().stream().anyMatch(Rumor.Left.class::isInstance))
+                    .filteredOn(packet -> packet.rumors().stream().anyMatch(Rumor.Left.class::isInstance))
                     .hasSizeGreaterThanOrEqualTo(2);
         }
         assertThat(node.sent).hasSizeLessThanOrEqualTo(LEAVE_ROUNDS * LEAVE_PACKETS_PER_ROUND + 3);

@@ -7,7 +7,6 @@ import static io.gossipdiscovery.internal.swim.TestNode.MILLI;
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -15,14 +14,12 @@ import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 
 /**
  * Lifeguard (Dadgar, Phillips, Currey 2018), one test for each sentence of section IV. {@link
@@ -59,9 +56,8 @@ class LifeguardPaperTest {
     }
 
     @Test
-    @DisplayName(
-            "Lifeguard IV-A: missing nacks raise the counter"
-                    + " (deviates: by one for each probe, not for each missing nack)")
+    @DisplayName("Lifeguard IV-A: missing nacks raise the counter"
+            + " (deviates: by one for each probe, not for each missing nack)")
     void missingNacksRaiseTheCounter() {
         TestNode node = TestNode.withMembers(A, B, C);
         node.run(1_700);
@@ -70,9 +66,7 @@ class LifeguardPaperTest {
     }
 
     @Test
-    @DisplayName(
-            "Lifeguard IV-A: (deviates: a failed probe raises nothing if all helpers sent"
-                    + " nacks)")
+    @DisplayName("Lifeguard IV-A: (deviates: a failed probe raises nothing if all helpers sent" + " nacks)")
     void aFailedProbeWithAllNacksRaisesNothing() {
         TestNode node = TestNode.withMembers(A, B, C);
         List<TestNode.Sent> all = new ArrayList<>();
@@ -129,9 +123,7 @@ class LifeguardPaperTest {
         node.run(159);
         assertThat(node.takeSent(Message.Nack.class)).isEmpty();
         node.run(1);
-        assertThat(node.takeSent(Message.Nack.class))
-                .singleElement()
-                .returns(5L, Message.Nack::sequence);
+        assertThat(node.takeSent(Message.Nack.class)).singleElement().returns(5L, Message.Nack::sequence);
     }
 
     @Test
@@ -159,9 +151,8 @@ class LifeguardPaperTest {
     }
 
     @Test
-    @DisplayName(
-            "Lifeguard IV-B: with one reporter, the suspect has the maximum timeout to refute"
-                    + " (deviates: three times the minimum by default, not six)")
+    @DisplayName("Lifeguard IV-B: with one reporter, the suspect has the maximum timeout to refute"
+            + " (deviates: three times the minimum by default, not six)")
     void oneReporterLeavesTheMaximumTimeout() {
         TestNode node = suspectedBy(1);
         node.run(5_900);
@@ -171,9 +162,8 @@ class LifeguardPaperTest {
     }
 
     @Test
-    @DisplayName(
-            "Lifeguard IV-B: K more reporters shorten the timeout to the minimum"
-                    + " (deviates: 2 s by default for any cluster size)")
+    @DisplayName("Lifeguard IV-B: K more reporters shorten the timeout to the minimum"
+            + " (deviates: 2 s by default for any cluster size)")
     void moreReportersShortenTheTimeoutToTheMinimum() {
         TestNode node = suspectedBy(4);
         node.run(1_900);
@@ -216,9 +206,7 @@ class LifeguardPaperTest {
         node.sent.clear();
         node.receive(B, new Rumor.Suspect(A, 1, B, NO_REPLY));
         node.run(50);
-        assertThat(node.sent)
-                .filteredOn(hasSuspicionFrom(B))
-                .allMatch(s -> s.to().equals(A.address()));
+        assertThat(node.sent).filteredOn(hasSuspicionFrom(B)).allMatch(s -> s.to().equals(A.address()));
     }
 
     @Test
@@ -230,8 +218,7 @@ class LifeguardPaperTest {
         node.sent.clear();
         node.receive(A, new Message.Ping(1, 0, 0));
         assertThat(node.sent.get(0).to()).isEqualTo(A.address());
-        assertThat(node.sent.get(0).rumors().get(0))
-                .isEqualTo(new Rumor.Suspect(A, 1, B, NO_REPLY));
+        assertThat(node.sent.get(0).rumors().get(0)).isEqualTo(new Rumor.Suspect(A, 1, B, NO_REPLY));
     }
 
     @Test
@@ -241,8 +228,7 @@ class LifeguardPaperTest {
         node.receive(B, new Rumor.Suspect(A, 1, B, NO_REPLY));
         node.runWithReplies(20_000);
         node.receive(A, new Message.Ping(1, node.swim.viewHash(), 0));
-        assertThat(node.sentRumors(Rumor.Suspect.class))
-                .containsExactly(new Rumor.Suspect(A, 1, B, NO_REPLY));
+        assertThat(node.sentRumors(Rumor.Suspect.class)).containsExactly(new Rumor.Suspect(A, 1, B, NO_REPLY));
     }
 
     /** Returns a node with this local health score: it refuted as many suspicions. */
@@ -265,11 +251,10 @@ class LifeguardPaperTest {
         for (int i = 0; i < members.length; i++) {
             members[i] = nodeId(i + 2, 1);
         }
-        NodeConfig rareProbes =
-                NodeConfig.lan()
-                        .with(PROBE_INTERVAL, Duration.ofMinutes(1))
-                        .with(PROBE_TIMEOUT, Duration.ofMillis(200))
-                        .with(HEALTH_CEILING, 1);
+        NodeConfig rareProbes = NodeConfig.lan()
+                .with(PROBE_INTERVAL, Duration.ofMinutes(1))
+                .with(PROBE_TIMEOUT, Duration.ofMillis(200))
+                .with(HEALTH_CEILING, 1);
         TestNode node = new TestNode(rareProbes);
         for (NodeId member : members) {
             node.receive(member, new Rumor.Alive(member, 1));
@@ -282,10 +267,9 @@ class LifeguardPaperTest {
     }
 
     private static Predicate<TestNode.Sent> hasSuspicionFrom(NodeId reporter) {
-        return sent ->
-                sent.rumors().stream()
-                        .filter(Rumor.Suspect.class::isInstance)
-                        .anyMatch(rumor -> ((Rumor.Suspect) rumor).reporter().equals(reporter));
+        return sent -> sent.rumors().stream()
+                .filter(Rumor.Suspect.class::isInstance)
+                .anyMatch(rumor -> ((Rumor.Suspect) rumor).reporter().equals(reporter));
     }
 
     private static NodeId firstProbed(TestNode node) {

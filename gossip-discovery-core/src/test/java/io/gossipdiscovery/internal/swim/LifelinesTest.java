@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.swim;
 import static io.gossipdiscovery.internal.config.Setting.LIFELINES;
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -17,11 +16,9 @@ import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /**
  * Idle TCP connections to three neighbours. If one breaks, the node probes that neighbour at once.
@@ -39,12 +36,10 @@ class LifelinesTest {
         assertThat(node.lifelines)
                 .extracting(TestNode.Sent::to)
                 .containsExactlyInAnyOrder(A.address(), B.address(), C.address());
-        assertThat(node.lifelines)
-                .allSatisfy(
-                        line -> {
-                            assertThat(line.message()).isInstanceOf(Message.Ping.class);
-                            assertThat(line.targetGeneration()).isEqualTo(100);
-                        });
+        assertThat(node.lifelines).allSatisfy(line -> {
+            assertThat(line.message()).isInstanceOf(Message.Ping.class);
+            assertThat(line.targetGeneration()).isEqualTo(100);
+        });
     }
 
     @Test
@@ -52,8 +47,10 @@ class LifelinesTest {
         TestNode node = withLifelines(TEN);
         assertThat(node.lifelines).hasSize(3);
         Address first = node.lifelines.get(0).to();
-        NodeId neighbour =
-                List.of(TEN).stream().filter(n -> n.address().equals(first)).findAny().get();
+        NodeId neighbour = List.of(TEN).stream()
+                .filter(n -> n.address().equals(first))
+                .findAny()
+                .get();
         node.receive(A.equals(neighbour) ? B : A, new Rumor.Left(neighbour, 1, 0));
         node.run(300);
         assertThat(node.lifelines).hasSize(3);
@@ -157,10 +154,7 @@ class LifelinesTest {
         node.swim.leave(node.now, 0);
         assertThat(node.sent).hasSize(3);
         assertThat(node.sentRumors(Rumor.Left.class)).hasSize(3);
-        assertThat(node.sent)
-                .allMatch(
-                        s -> new Neighbours(idOf(s.to())).contains(SELF),
-                        "has a lifeline to this node");
+        assertThat(node.sent).allMatch(s -> new Neighbours(idOf(s.to())).contains(SELF), "has a lifeline to this node");
         node.receive(A, new Rumor.Alive(nodeId(12, 100), 1));
         node.run(300);
         assertThat(node.lifelines).isEmpty();
@@ -181,7 +175,10 @@ class LifelinesTest {
     }
 
     private static NodeId idOf(Address address) {
-        return List.of(TEN).stream().filter(n -> n.address().equals(address)).findAny().get();
+        return List.of(TEN).stream()
+                .filter(n -> n.address().equals(address))
+                .findAny()
+                .get();
     }
 
     /** Calculates independently which three neighbours a node has lifelines to. */

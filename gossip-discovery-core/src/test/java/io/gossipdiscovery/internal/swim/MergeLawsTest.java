@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.swim;
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.catalog.records.TestRecords;
@@ -14,10 +13,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -25,6 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Order, grouping and repetition of rumors do not change the result. Whether a member is SUSPECT or
@@ -149,8 +146,7 @@ class MergeLawsTest {
     }
 
     private static Member deadAsSuspect(Member member) {
-        MemberStatus status =
-                member.status() == MemberStatus.DEAD ? MemberStatus.SUSPECT : member.status();
+        MemberStatus status = member.status() == MemberStatus.DEAD ? MemberStatus.SUSPECT : member.status();
         return new Member(member.id(), status, member.incarnation(), member.metadata());
     }
 
@@ -161,17 +157,11 @@ class MergeLawsTest {
                 switch (member.status()) {
                     case ALIVE -> new Rumor.Alive(member.id(), member.incarnation());
                     case LEFT -> new Rumor.Left(member.id(), member.incarnation(), 0);
-                    default ->
-                            new Rumor.Suspect(member.id(), member.incarnation(), SENDER, NO_REPLY);
+                    default -> new Rumor.Suspect(member.id(), member.incarnation(), SENDER, NO_REPLY);
                 });
         member.metadata()
-                .ifPresent(
-                        metadata ->
-                                rumors.add(
-                                        new Rumor.Metadata(
-                                                member.id(),
-                                                metadata.version(),
-                                                TestRecords.encode(metadata))));
+                .ifPresent(metadata ->
+                        rumors.add(new Rumor.Metadata(member.id(), metadata.version(), TestRecords.encode(metadata))));
         return rumors;
     }
 
@@ -195,13 +185,7 @@ class MergeLawsTest {
             case 1 -> new Rumor.Suspect(about, incarnation, reporter, evidence);
             case 2 -> new Rumor.Dead(about, incarnation, reporter, age, NO_REPLY, null);
             case 3 ->
-                    new Rumor.Dead(
-                            about,
-                            incarnation,
-                            reporter,
-                            age,
-                            FailureEvidence.CONNECTION_REFUSED,
-                            nodeId(6, 1));
+                new Rumor.Dead(about, incarnation, reporter, age, FailureEvidence.CONNECTION_REFUSED, nodeId(6, 1));
             default -> new Rumor.Left(about, incarnation, age);
         };
     }
@@ -211,8 +195,7 @@ class MergeLawsTest {
         long version = 1 + random.nextInt(3);
         String owner = about + " wrote " + version;
         NodeMetadata metadata =
-                new NodeMetadata(
-                        version, NodeMetadata.first(Map.of("v", owner)).labels(), List.of());
+                new NodeMetadata(version, NodeMetadata.first(Map.of("v", owner)).labels(), List.of());
         return new Rumor.Metadata(about, version, TestRecords.encode(metadata));
     }
 

@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.swim;
 import static io.gossipdiscovery.internal.swim.TestNode.MILLI;
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,12 +12,10 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.Visibility;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /** Frequent changes of metadata are sent at a limited rate. */
 class MetadataLimitTest {
@@ -95,16 +92,10 @@ class MetadataLimitTest {
     void tooLargeMetadataIsRefusedAtOnceEvenIfChangesWait() {
         useUpBurst();
         NodeMetadata before = ownMetadata();
-        List<Instance> huge =
-                IntStream.range(0, 100)
-                        .mapToObj(
-                                i ->
-                                        instance(i)
-                                                .withId("i" + i)
-                                                .withMetadata(Map.of("k", "v".repeat(1000))))
-                        .toList();
-        assertThatThrownBy(() -> node.setInstances(huge))
-                .isInstanceOf(IllegalArgumentException.class);
+        List<Instance> huge = IntStream.range(0, 100)
+                .mapToObj(i -> instance(i).withId("i" + i).withMetadata(Map.of("k", "v".repeat(1000))))
+                .toList();
+        assertThatThrownBy(() -> node.setInstances(huge)).isInstanceOf(IllegalArgumentException.class);
         node.run(1_000);
         assertThat(ownMetadata()).isEqualTo(before);
     }

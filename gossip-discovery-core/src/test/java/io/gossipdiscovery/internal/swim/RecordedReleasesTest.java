@@ -22,10 +22,6 @@ import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
-
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -41,6 +37,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Replays the encrypted packets that nodes of each release have sent to a joining node. Today's
@@ -59,35 +57,29 @@ class RecordedReleasesTest {
     private static final NodeId CRASHING = new NodeId(Address.parse("[2001:db8::3]:7946"), 3);
     private static final NodeId RECEIVER = new NodeId(Address.parse("10.0.0.4:7946"), 4);
 
-    private static final Instance OWN =
-            Instance.of("orders", "orders-1", "10.0.0.1", 8443)
-                    .withSecure(true)
-                    .withVersion("2.4.0")
-                    .withMetadata(Map.of("zone", "zürich-a"));
+    private static final Instance OWN = Instance.of("orders", "orders-1", "10.0.0.1", 8443)
+            .withSecure(true)
+            .withVersion("2.4.0")
+            .withMetadata(Map.of("zone", "zürich-a"));
     private static final Instance EXTERNAL =
-            Instance.of("billing", "billing-1", "billing.example.com", 8080)
-                    .withStatus(InstanceStatus.DRAINING);
-    private static final Instance DEREGISTERED =
-            Instance.of("billing", "billing-2", "10.0.1.2", 8080);
-    private static final Instance IMPORTED =
-            Instance.of("orders", "ingress", "west.example.com", 443)
-                    .withRemote(new Instance.Remote("west", true, true, 4, 50));
-    private static final SiteLink LINK =
-            new SiteLink(
-                    "east",
-                    "west",
-                    1,
-                    SiteLink.State.LINKED,
-                    Instant.ofEpochSecond(1_800_000_000),
-                    Duration.ofMillis(80),
-                    "west lacks stock",
-                    75);
+            Instance.of("billing", "billing-1", "billing.example.com", 8080).withStatus(InstanceStatus.DRAINING);
+    private static final Instance DEREGISTERED = Instance.of("billing", "billing-2", "10.0.1.2", 8080);
+    private static final Instance IMPORTED = Instance.of("orders", "ingress", "west.example.com", 443)
+            .withRemote(new Instance.Remote("west", true, true, 4, 50));
+    private static final SiteLink LINK = new SiteLink(
+            "east",
+            "west",
+            1,
+            SiteLink.State.LINKED,
+            Instant.ofEpochSecond(1_800_000_000),
+            Duration.ofMillis(80),
+            "west lacks stock",
+            75);
 
     static List<Path> recordings() throws IOException {
         String version = System.getProperty("wire.record");
         if (version != null) {
-            Files.write(
-                    RECORDINGS.resolve(version + ".txt"), record(), StandardOpenOption.CREATE_NEW);
+            Files.write(RECORDINGS.resolve(version + ".txt"), record(), StandardOpenOption.CREATE_NEW);
         }
         try (Stream<Path> files = Files.list(RECORDINGS)) {
             return files.sorted().toList();
@@ -123,9 +115,7 @@ class RecordedReleasesTest {
                 .filteredOn(it -> it.status() == MemberStatus.SUSPECT)
                 .map(Member::id)
                 .containsExactly(CRASHING);
-        assertThat(messages)
-                .noneMatch(Message.Unknown.class::isInstance)
-                .anyMatch(Message.Events.class::isInstance);
+        assertThat(messages).noneMatch(Message.Unknown.class::isInstance).anyMatch(Message.Events.class::isInstance);
     }
 
     private static List<Message> replay(Path recording, Swim node) throws IOException {
@@ -137,12 +127,10 @@ class RecordedReleasesTest {
                 TransportKind transport = TransportKind.valueOf(fields[0]);
                 Address from = Address.parse(fields[1]);
                 ByteBuffer packet =
-                        cipher.decrypt(
-                                transport, ByteBuffer.wrap(HexFormat.of().parseHex(fields[3])));
-                messages.add(
-                        new PacketReader(CLUSTER)
-                                .read(transport, from, packet.duplicate())
-                                .message());
+                        cipher.decrypt(transport, ByteBuffer.wrap(HexFormat.of().parseHex(fields[3])));
+                messages.add(new PacketReader(CLUSTER)
+                        .read(transport, from, packet.duplicate())
+                        .message());
                 node.receive(0, transport, from, packet);
             }
         }
@@ -151,30 +139,21 @@ class RecordedReleasesTest {
 
     private static List<String> record() {
         List<String> lines =
-                new ArrayList<>(
-                        List.of(
-                                "# transport, sender, message, encrypted packet. See RecordedReleasesTest."));
+                new ArrayList<>(List.of("# transport, sender, message, encrypted packet. See RecordedReleasesTest."));
         Map<Address, PacketCipher> ciphers = new HashMap<>();
         TestCluster cluster = TestCluster.of(AGENT, LEAVING, CRASHING);
-        cluster.tap(
-                (transport, from, to, packet) -> {
-                    if (to.equals(RECEIVER.address())) {
-                        lines.add(
-                                line(
-                                        ciphers.computeIfAbsent(from, it -> cipher()),
-                                        transport,
-                                        from,
-                                        packet));
-                    }
-                });
+        cluster.tap((transport, from, to, packet) -> {
+            if (to.equals(RECEIVER.address())) {
+                lines.add(line(ciphers.computeIfAbsent(from, it -> cipher()), transport, from, packet));
+            }
+        });
         Swim agent = cluster.node(AGENT);
 
         announce(cluster, new ExternalInstance(DEREGISTERED, ExternalState.ELSEWHERE, 1, false));
         cluster.run(5);
         cluster.start(RECEIVER, AGENT);
         cluster.run(3);
-        ExternalInstance tombstone =
-                new ExternalInstance(DEREGISTERED, ExternalState.ELSEWHERE, 2, true);
+        ExternalInstance tombstone = new ExternalInstance(DEREGISTERED, ExternalState.ELSEWHERE, 2, true);
         announce(cluster, tombstone);
         cluster.run(1);
         announce(cluster, tombstone, new NodeProblem(ProblemKind.BRIDGE_OPEN, "port 8500"));
@@ -186,30 +165,28 @@ class RecordedReleasesTest {
         return lines;
     }
 
-    private static void announce(
-            TestCluster cluster, ExternalInstance changing, NodeProblem... problems) {
-        List<ExternalInstance> external =
-                List.of(
-                        new ExternalInstance(EXTERNAL, ExternalState.UNREACHABLE, 7, false),
-                        changing,
-                        new ExternalInstance(IMPORTED, ExternalState.ELSEWHERE, 1, false));
+    private static void announce(TestCluster cluster, ExternalInstance changing, NodeProblem... problems) {
+        List<ExternalInstance> external = List.of(
+                new ExternalInstance(EXTERNAL, ExternalState.UNREACHABLE, 7, false),
+                changing,
+                new ExternalInstance(IMPORTED, ExternalState.ELSEWHERE, 1, false));
         RecordEncoder encoder = new RecordEncoder(new TreeMap<>());
         cluster.node(AGENT)
                 .setRecords(
-                        cluster.nowNanos(),
-                        encoder.encode(List.of(OWN), external, List.of(LINK), List.of(problems)));
+                        cluster.nowNanos(), encoder.encode(List.of(OWN), external, List.of(LINK), List.of(problems)));
     }
 
-    private static String line(
-            PacketCipher cipher, TransportKind transport, Address from, ByteBuffer packet) {
-        Message message =
-                new PacketReader(CLUSTER).read(transport, from, packet.duplicate()).message();
+    private static String line(PacketCipher cipher, TransportKind transport, Address from, ByteBuffer packet) {
+        Message message = new PacketReader(CLUSTER)
+                .read(transport, from, packet.duplicate())
+                .message();
         return "%s %s %s %s"
                 .formatted(
                         transport,
                         from,
                         message.getClass().getSimpleName(),
-                        HexFormat.of().formatHex(cipher.encrypt(transport, packet).array()));
+                        HexFormat.of()
+                                .formatHex(cipher.encrypt(transport, packet).array()));
     }
 
     private static PacketCipher cipher() {

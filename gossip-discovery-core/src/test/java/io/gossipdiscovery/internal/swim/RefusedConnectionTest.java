@@ -5,7 +5,6 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.CONNECTION_REFUSED;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.FROZEN;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.Message;
@@ -13,11 +12,9 @@ import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /** A refused connection is evidence that a process is gone. Two reporters prove it. */
 class RefusedConnectionTest {
@@ -35,9 +32,7 @@ class RefusedConnectionTest {
     void aRefusedConnectionMakesAMemberSuspectNotDead() {
         node.tcpAccepted(A);
         probeWithRefusal(A);
-        assertThat(node.member(A).status())
-                .as("it may still reply by UDP")
-                .isEqualTo(MemberStatus.ALIVE);
+        assertThat(node.member(A).status()).as("it may still reply by UDP").isEqualTo(MemberStatus.ALIVE);
         node.run(UDP_REPLY_MILLIS);
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.SUSPECT);
         node.run(100);
@@ -50,14 +45,11 @@ class RefusedConnectionTest {
         node.receive(B, refusalReport(A, B));
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.SUSPECT);
         node.receive(B, refusalReport(A, B));
-        assertThat(node.member(A).status())
-                .as("one reporter twice")
-                .isEqualTo(MemberStatus.SUSPECT);
+        assertThat(node.member(A).status()).as("one reporter twice").isEqualTo(MemberStatus.SUSPECT);
         node.receive(B, refusalReport(A, C));
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.DEAD);
         node.run(100);
-        assertThat(node.sentRumors(Rumor.Dead.class))
-                .contains(new Rumor.Dead(A, 1, B, 0, CONNECTION_REFUSED, C));
+        assertThat(node.sentRumors(Rumor.Dead.class)).contains(new Rumor.Dead(A, 1, B, 0, CONNECTION_REFUSED, C));
     }
 
     @Test
@@ -101,9 +93,7 @@ class RefusedConnectionTest {
         node.receive(B, new Rumor.Dead(A, 1, B, 0, CONNECTION_REFUSED, null));
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.SUSPECT);
         node.receive(B, new Rumor.Dead(A, 1, B, 0, CONNECTION_REFUSED, B));
-        assertThat(node.member(A).status())
-                .as("one reporter named twice")
-                .isEqualTo(MemberStatus.SUSPECT);
+        assertThat(node.member(A).status()).as("one reporter named twice").isEqualTo(MemberStatus.SUSPECT);
         node.receive(C, new Rumor.Dead(A, 1, C, 0, CONNECTION_REFUSED, null));
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.DEAD);
     }
@@ -111,13 +101,9 @@ class RefusedConnectionTest {
     @Test
     void thisNodeAndTheMemberItselfAreNoCredibleReporters() {
         node.receive(B, new Rumor.Dead(A, 1, SELF, 0, CONNECTION_REFUSED, B));
-        assertThat(node.member(A).status())
-                .as("this node never reported it")
-                .isEqualTo(MemberStatus.SUSPECT);
+        assertThat(node.member(A).status()).as("this node never reported it").isEqualTo(MemberStatus.SUSPECT);
         node.receive(B, new Rumor.Dead(C, 1, C, 0, CONNECTION_REFUSED, B));
-        assertThat(node.member(C).status())
-                .as("a member cannot report itself")
-                .isEqualTo(MemberStatus.SUSPECT);
+        assertThat(node.member(C).status()).as("a member cannot report itself").isEqualTo(MemberStatus.SUSPECT);
     }
 
     @Test
@@ -154,9 +140,7 @@ class RefusedConnectionTest {
         node.receive(C, new Rumor.Alive(restarted, 1));
         probeWithRefusal(restarted);
         node.run(UDP_REPLY_MILLIS);
-        assertThat(node.member(restarted).status())
-                .as("a new generation")
-                .isEqualTo(MemberStatus.ALIVE);
+        assertThat(node.member(restarted).status()).as("a new generation").isEqualTo(MemberStatus.ALIVE);
     }
 
     @Test
@@ -191,8 +175,7 @@ class RefusedConnectionTest {
         node.run(UDP_REPLY_MILLIS);
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.ALIVE);
         node.run(1_000);
-        assertThat(node.sentRumors(Rumor.Suspect.class))
-                .contains(new Rumor.Suspect(A, 1, SELF, FROZEN));
+        assertThat(node.sentRumors(Rumor.Suspect.class)).contains(new Rumor.Suspect(A, 1, SELF, FROZEN));
     }
 
     @Test
@@ -221,8 +204,7 @@ class RefusedConnectionTest {
 
     @Test
     void manyRefusalsCountOnlyAfterOtherMembersAnswered() {
-        NodeId[] members =
-                IntStream.range(10, 20).mapToObj(i -> nodeId(i, 1)).toArray(NodeId[]::new);
+        NodeId[] members = IntStream.range(10, 20).mapToObj(i -> nodeId(i, 1)).toArray(NodeId[]::new);
         TestNode otherNode = TestNode.withMembers(members);
         List<NodeId> refused = List.of(members).subList(0, 6);
         refused.forEach(otherNode::tcpAccepted);
@@ -235,23 +217,19 @@ class RefusedConnectionTest {
         otherNode.run(UDP_REPLY_MILLIS);
         assertThat(refused).allMatch(m -> otherNode.member(m).status() == MemberStatus.SUSPECT);
         otherNode.run(50);
-        assertThat(otherNode.sentRumors(Rumor.Suspect.class))
-                .contains(refusalReport(refused.get(0), SELF));
+        assertThat(otherNode.sentRumors(Rumor.Suspect.class)).contains(refusalReport(refused.get(0), SELF));
     }
 
     @Test
     void withoutAnyReplyManyRefusalsCountAsNoReply() {
-        NodeId[] members =
-                IntStream.range(10, 20).mapToObj(i -> nodeId(i, 1)).toArray(NodeId[]::new);
+        NodeId[] members = IntStream.range(10, 20).mapToObj(i -> nodeId(i, 1)).toArray(NodeId[]::new);
         TestNode otherNode = TestNode.withMembers(members);
         List.of(members).forEach(otherNode::tcpAccepted);
-        List.of(members)
-                .forEach(member -> otherNode.swim.checkNow(otherNode.now, member.address()));
+        List.of(members).forEach(member -> otherNode.swim.checkNow(otherNode.now, member.address()));
         List.of(members).forEach(otherNode::tcpRefused);
         otherNode.run(2_000);
         assertThat(otherNode.member(members[0]).status()).isEqualTo(MemberStatus.SUSPECT);
-        assertThat(otherNode.sentRumors(Rumor.Suspect.class))
-                .noneMatch(s -> s.evidence() == CONNECTION_REFUSED);
+        assertThat(otherNode.sentRumors(Rumor.Suspect.class)).noneMatch(s -> s.evidence() == CONNECTION_REFUSED);
     }
 
     /** Lets these members answer their pings. */
@@ -260,11 +238,10 @@ class RefusedConnectionTest {
             members.stream()
                     .filter(m -> m.address().equals(sent.to()))
                     .filter(m -> sent.message() instanceof Message.Ping)
-                    .forEach(
-                            m -> {
-                                long sequence = ((Message.Ping) sent.message()).sequence();
-                                otherNode.receive(m, new Message.Ack(sequence, 0, 0));
-                            });
+                    .forEach(m -> {
+                        long sequence = ((Message.Ping) sent.message()).sequence();
+                        otherNode.receive(m, new Message.Ack(sequence, 0, 0));
+                    });
         }
     }
 

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.swim;
 
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.Rumor;
@@ -9,15 +8,13 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 /** A node drops an instance that callers must not use, and keeps all else of its member. */
 class RegisteredInstancesTest {
@@ -149,7 +146,8 @@ class RegisteredInstancesTest {
 
         assertThat(instances(cluster, caller, owner)).hasSize(isKept ? 1 : 0);
         assertThat(instances(cluster, owner, owner)).hasSize(1);
-        assertThat(cluster.node(caller).viewHash()).isEqualTo(cluster.node(owner).viewHash());
+        assertThat(cluster.node(caller).viewHash())
+                .isEqualTo(cluster.node(owner).viewHash());
     }
 
     @Test
@@ -177,15 +175,12 @@ class RegisteredInstancesTest {
     }
 
     private void assertDropped(byte[] bad) {
-        Rumor rumor =
-                metadata(List.of(), instance("first", "1", HOST), bad, instance("last", "1", HOST));
+        Rumor rumor = metadata(List.of(), instance("first", "1", HOST), bad, instance("last", "1", HOST));
 
         node.receive(OTHER, rumor);
         node.receive(OTHER, rumor);
 
-        assertThat(node.member(OTHER).instances())
-                .extracting(Instance::service)
-                .containsExactly("first", "last");
+        assertThat(node.member(OTHER).instances()).extracting(Instance::service).containsExactly("first", "last");
         assertThat(node.rejections).extracting(Enum::name).containsExactly("INVALID_INSTANCE");
     }
 

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.swim;
 
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.Message;
@@ -10,11 +9,9 @@ import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-
-import java.util.List;
 
 /**
  * Dissemination in the SWIM paper, one test for each sentence. Section 3.2 describes what is sent,
@@ -134,8 +131,7 @@ class SwimDisseminationPaperTest {
     }
 
     @Test
-    @DisplayName(
-            "SWIM 4.1: each rumor is sent λ log n times (deviates: ⌈ln n⌉ + 6, a suspicion + 3)")
+    @DisplayName("SWIM 4.1: each rumor is sent λ log n times (deviates: ⌈ln n⌉ + 6, a suspicion + 3)")
     void aRumorIsSentALimitedNumberOfTimes() {
         NodeId[] members = new NodeId[28]; // with ourselves and the new member 30; ln 30 = 3.4
         for (int i = 0; i < members.length; i++) {
@@ -148,9 +144,7 @@ class SwimDisseminationPaperTest {
     }
 
     @Test
-    @DisplayName(
-            "SWIM 4.1: (deviates: rumors do not wait for a probe, they also have packets of"
-                    + " their own)")
+    @DisplayName("SWIM 4.1: (deviates: rumors do not wait for a probe, they also have packets of" + " their own)")
     void rumorsHavePacketsOfTheirOwn() {
         TestNode node = withoutPendingRumors(A, B, C);
         node.receive(A, RUMOR);
@@ -168,8 +162,7 @@ class SwimDisseminationPaperTest {
         node.receive(A, RUMOR);
         node.sent.clear();
         node.receive(A, new Message.Ping(2, node.swim.viewHash(), 0));
-        assertThat(node.sentRumors(Rumor.Alive.class))
-                .containsExactly(RUMOR, new Rumor.Alive(nodeId(98, 1), 1));
+        assertThat(node.sentRumors(Rumor.Alive.class)).containsExactly(RUMOR, new Rumor.Alive(nodeId(98, 1), 1));
     }
 
     @Test

@@ -2,21 +2,18 @@ package io.gossipdiscovery.internal.swim;
 
 import static io.gossipdiscovery.internal.swim.TestNode.MILLI;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 
 /**
  * The failure detector of the SWIM paper (Das, Gupta, Motivala 2002), one test for each sentence.
@@ -43,9 +40,7 @@ class SwimPaperTest {
     void aPingIsAnswered() {
         TestNode node = TestNode.withMembers(A);
         node.receive(A, new Message.Ping(77, 0, 0));
-        assertThat(node.takeSent(Message.Ack.class))
-                .singleElement()
-                .returns(77L, Message.Ack::sequence);
+        assertThat(node.takeSent(Message.Ack.class)).singleElement().returns(77L, Message.Ack::sequence);
     }
 
     @Test
@@ -78,8 +73,9 @@ class SwimPaperTest {
         runToFirstPing(node);
         node.sent.clear();
         node.run(201);
-        List<TestNode.Sent> requests =
-                node.sent.stream().filter(s -> s.message() instanceof Message.PingRequest).toList();
+        List<TestNode.Sent> requests = node.sent.stream()
+                .filter(s -> s.message() instanceof Message.PingRequest)
+                .toList();
         NodeId target = ((Message.PingRequest) requests.get(0).message()).target();
         assertThat(requests).extracting(TestNode.Sent::to).hasSize(3).doesNotHaveDuplicates();
         assertThat(requests).extracting(TestNode.Sent::to).doesNotContain(target.address());
@@ -92,13 +88,11 @@ class SwimPaperTest {
         node.receive(A, new Message.PingRequest(5, B));
         Message.Ping relayed = node.takeSent(Message.Ping.class).get(0);
         node.receive(B, new Message.Ack(relayed.sequence(), 0, 0));
-        assertThat(node.sent)
-                .anySatisfy(
-                        s -> {
-                            assertThat(s.to()).isEqualTo(A.address());
-                            assertThat(s.message()).isInstanceOf(Message.Ack.class);
-                            assertThat(((Message.Ack) s.message()).sequence()).isEqualTo(5);
-                        });
+        assertThat(node.sent).anySatisfy(s -> {
+            assertThat(s.to()).isEqualTo(A.address());
+            assertThat(s.message()).isInstanceOf(Message.Ack.class);
+            assertThat(((Message.Ack) s.message()).sequence()).isEqualTo(5);
+        });
     }
 
     @Test
@@ -123,24 +117,18 @@ class SwimPaperTest {
         node.run(599);
         List<TestNode.Sent> packets = List.copyOf(node.sent);
         assertThat(packets)
-                .filteredOn(
-                        s ->
-                                s.message() instanceof Message.Ping
-                                        && s.transport() == TransportKind.UDP)
+                .filteredOn(s -> s.message() instanceof Message.Ping && s.transport() == TransportKind.UDP)
                 .hasSize(2);
-        assertThat(packets).filteredOn(s -> s.message() instanceof Message.PingRequest).hasSize(2);
         assertThat(packets)
-                .filteredOn(
-                        s ->
-                                s.message() instanceof Message.Ping
-                                        && s.transport() == TransportKind.TCP)
+                .filteredOn(s -> s.message() instanceof Message.PingRequest)
+                .hasSize(2);
+        assertThat(packets)
+                .filteredOn(s -> s.message() instanceof Message.Ping && s.transport() == TransportKind.TCP)
                 .hasSize(1);
     }
 
     @Test
-    @DisplayName(
-            "SWIM 3.1: (deviates: a probe fails after three timeouts, not at the end of the"
-                    + " period)")
+    @DisplayName("SWIM 3.1: (deviates: a probe fails after three timeouts, not at the end of the" + " period)")
     void aProbeFailsAfterThreeTimeouts() {
         TestNode node = TestNode.withMembers(A, B);
         NodeId target = runToFirstPing(node);
@@ -158,7 +146,8 @@ class SwimPaperTest {
         List<NodeId> probed = probedMembers(node, 50);
         // The first round began before all members were known.
         for (int round = 1; round < 5; round++) {
-            assertThat(new HashSet<>(probed.subList(10 * round, 10 * round + 10))).hasSize(10);
+            assertThat(new HashSet<>(probed.subList(10 * round, 10 * round + 10)))
+                    .hasSize(10);
         }
     }
 

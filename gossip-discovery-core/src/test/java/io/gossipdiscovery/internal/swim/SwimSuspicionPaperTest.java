@@ -3,14 +3,12 @@ package io.gossipdiscovery.internal.swim;
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,9 +48,8 @@ class SwimSuspicionPaperTest {
     }
 
     @Test
-    @DisplayName(
-            "SWIM 4.2: (deviates: a suspect that answers pings is not declared dead, but only"
-                    + " its own higher incarnation makes it ALIVE)")
+    @DisplayName("SWIM 4.2: (deviates: a suspect that answers pings is not declared dead, but only"
+            + " its own higher incarnation makes it ALIVE)")
     void anAnsweredPingAloneDoesNotRefute() {
         TestNode node = TestNode.withMembers(A, B);
         node.receive(B, new Rumor.Suspect(A, 1, B, NO_REPLY));
@@ -94,9 +91,7 @@ class SwimSuspicionPaperTest {
     }
 
     @Test
-    @DisplayName(
-            "SWIM 4.2: a suspect that does not refute in time is declared dead, and this is"
-                    + " gossiped")
+    @DisplayName("SWIM 4.2: a suspect that does not refute in time is declared dead, and this is" + " gossiped")
     void aSuspectThatDoesNotRefuteIsDeclaredDead() {
         TestNode node = TestNode.withMembers(A, B);
         node.run(30_000);
@@ -124,11 +119,7 @@ class SwimSuspicionPaperTest {
         "DEAD, 1, ALIVE, 1, true",
     })
     void aHigherStatusRumorOverridesALowerOne(
-            MemberStatus received,
-            long incarnation,
-            MemberStatus known,
-            long knownIncarnation,
-            boolean overrides) {
+            MemberStatus received, long incarnation, MemberStatus known, long knownIncarnation, boolean overrides) {
         assertThat(isHigher(incarnation, received, knownIncarnation, known)).isEqualTo(overrides);
     }
 
@@ -163,8 +154,7 @@ class SwimSuspicionPaperTest {
     }
 
     @Test
-    @DisplayName(
-            "SWIM 4.2: (deviates: a DEAD rumor counts as a suspicion if the receiver had none)")
+    @DisplayName("SWIM 4.2: (deviates: a DEAD rumor counts as a suspicion if the receiver had none)")
     void aReportedDeathStartsASuspicion() {
         TestNode node = TestNode.withMembers(A, B);
         node.receive(B, new Rumor.Dead(A, 1, B, 0, NO_REPLY, null));
@@ -172,8 +162,7 @@ class SwimSuspicionPaperTest {
     }
 
     @Test
-    @DisplayName(
-            "SWIM 4.2: (deviates: a node never declares a member dead that answers its probes)")
+    @DisplayName("SWIM 4.2: (deviates: a node never declares a member dead that answers its probes)")
     void aMemberThatAnswersProbesIsNotDeclaredDead() {
         TestNode node = TestNode.withMembers(A, B);
         node.receive(B, new Rumor.Suspect(A, 1, B, NO_REPLY));
@@ -190,15 +179,13 @@ class SwimSuspicionPaperTest {
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.LEFT);
     }
 
-    private static boolean isHigher(
-            long incarnation, MemberStatus status, long knownIncarnation, MemberStatus known) {
-        Rumor.StatusRumor rumor =
-                switch (status) {
-                    case ALIVE -> new Rumor.Alive(A, incarnation);
-                    case SUSPECT -> new Rumor.Suspect(A, incarnation, B, NO_REPLY);
-                    case DEAD -> new Rumor.Dead(A, incarnation, B, 0, NO_REPLY, null);
-                    case LEFT -> new Rumor.Left(A, incarnation, 0);
-                };
+    private static boolean isHigher(long incarnation, MemberStatus status, long knownIncarnation, MemberStatus known) {
+        Rumor.StatusRumor rumor = switch (status) {
+            case ALIVE -> new Rumor.Alive(A, incarnation);
+            case SUSPECT -> new Rumor.Suspect(A, incarnation, B, NO_REPLY);
+            case DEAD -> new Rumor.Dead(A, incarnation, B, 0, NO_REPLY, null);
+            case LEFT -> new Rumor.Left(A, incarnation, 0);
+        };
         return rumor.compareTo(A.generation(), knownIncarnation, known) > 0;
     }
 }

@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.swim;
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -18,12 +17,10 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 /** Rules that the papers do not have: generations, metadata and joining. */
 class SwimTest {
@@ -47,12 +44,11 @@ class SwimTest {
 
         node.sent.clear();
         node.run(2_500);
-        TestNode.Sent ping =
-                node.sent.stream()
-                        .filter(s -> s.to().equals(A.address()))
-                        .filter(s -> s.message() instanceof Message.Ping)
-                        .findFirst()
-                        .orElseThrow();
+        TestNode.Sent ping = node.sent.stream()
+                .filter(s -> s.to().equals(A.address()))
+                .filter(s -> s.message() instanceof Message.Ping)
+                .findFirst()
+                .orElseThrow();
         long sequence = ((Message.Ping) ping.message()).sequence();
         node.receive(nodeId(2, 101), new Message.Replaced(sequence, A.generation()));
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.DEAD);
@@ -121,8 +117,7 @@ class SwimTest {
             node.sent.clear();
             node.run(10);
             for (TestNode.Sent sent : List.copyOf(node.sent)) {
-                if (sent.message() instanceof Message.Ping ping
-                        && sent.transport() == TransportKind.UDP) {
+                if (sent.message() instanceof Message.Ping ping && sent.transport() == TransportKind.UDP) {
                     node.receive(A, new Message.Ack(ping.sequence(), 0, 0)); // without refuting
                 }
             }
@@ -162,9 +157,7 @@ class SwimTest {
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.SUSPECT);
         node.run(1_100);
         node.receive(B, new Rumor.Dead(A, 1, B, 0, NO_REPLY, null));
-        assertThat(node.member(A).status())
-                .as("after a suspicion of its own")
-                .isEqualTo(MemberStatus.DEAD);
+        assertThat(node.member(A).status()).as("after a suspicion of its own").isEqualTo(MemberStatus.DEAD);
     }
 
     @Test
@@ -239,11 +232,10 @@ class SwimTest {
         assertThat(node.sent)
                 .as("also by TCP, as UDP may be blocked")
                 .anyMatch(s -> s.transport() == TransportKind.TCP)
-                .allSatisfy(
-                        s -> {
-                            assertThat(s.to()).isEqualTo(A.address());
-                            assertThat(s.message()).isInstanceOf(Message.Ping.class);
-                        });
+                .allSatisfy(s -> {
+                    assertThat(s.to()).isEqualTo(A.address());
+                    assertThat(s.message()).isInstanceOf(Message.Ping.class);
+                });
     }
 
     @Test
@@ -282,8 +274,7 @@ class SwimTest {
         node.setInstances(List.of(instance));
         node.run(50);
         assertThat(node.sentRumors(Rumor.Metadata.class)).isEmpty();
-        assertThat(node.sentRumors(Rumor.MetadataVersion.class))
-                .contains(new Rumor.MetadataVersion(SELF, 2));
+        assertThat(node.sentRumors(Rumor.MetadataVersion.class)).contains(new Rumor.MetadataVersion(SELF, 2));
 
         node.sent.clear();
         node.receive(A, new Message.MetadataRequest(List.of(SELF)));
@@ -303,13 +294,10 @@ class SwimTest {
         node.run(1_000);
         node.sent.clear();
         node.receive(A, new Message.Nack(1));
-        assertThat(node.sent)
-                .anySatisfy(
-                        s -> {
-                            assertThat(s.to()).isEqualTo(A.address());
-                            assertThat(s.rumors())
-                                    .contains(new Rumor.Dead(A, 1, B, 1, NO_REPLY, null));
-                        });
+        assertThat(node.sent).anySatisfy(s -> {
+            assertThat(s.to()).isEqualTo(A.address());
+            assertThat(s.rumors()).contains(new Rumor.Dead(A, 1, B, 1, NO_REPLY, null));
+        });
     }
 
     @Test
@@ -337,12 +325,8 @@ class SwimTest {
         node.receive(A, new Message.SyncReply(request.salt(), bits, new BitSet()));
         node.receive(A, new Message.Ping(2, 0, 0));
         assertThat(node.sent)
-                .anySatisfy(
-                        s ->
-                                assertThat(s.rumors())
-                                        .contains(
-                                                new Rumor.Dead(A, 1, B, 0, NO_REPLY, null),
-                                                new Rumor.Alive(SELF, 2)));
+                .anySatisfy(s -> assertThat(s.rumors())
+                        .contains(new Rumor.Dead(A, 1, B, 0, NO_REPLY, null), new Rumor.Alive(SELF, 2)));
     }
 
     @Test
@@ -351,11 +335,10 @@ class SwimTest {
         while (node.sent.stream().noneMatch(s -> s.message() instanceof Message.Ping)) {
             node.run(10);
         }
-        TestNode.Sent ping =
-                node.sent.stream()
-                        .filter(s -> s.message() instanceof Message.Ping)
-                        .findFirst()
-                        .orElseThrow();
+        TestNode.Sent ping = node.sent.stream()
+                .filter(s -> s.message() instanceof Message.Ping)
+                .findFirst()
+                .orElseThrow();
         NodeId target = ping.to().equals(A.address()) ? A : B;
         long sequence = ((Message.Ping) ping.message()).sequence();
         node.now += 60_000 * TestNode.MILLI; // the process was paused for a minute

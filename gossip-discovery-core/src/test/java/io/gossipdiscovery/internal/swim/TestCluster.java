@@ -17,7 +17,6 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -68,15 +67,7 @@ public final class TestCluster {
     public void start(NodeId id, NodeId seed) {
         Random random = new Random(id.address().low());
         MemberDecoder decoder = new MemberDecoder(id.address(), event -> {});
-        Swim swim =
-                new Swim(
-                        id,
-                        config,
-                        WireVersions.CURRENT,
-                        RecordCodec.HINTS,
-                        random,
-                        new Sender(id),
-                        decoder);
+        Swim swim = new Swim(id, config, WireVersions.CURRENT, RecordCodec.HINTS, random, new Sender(id), decoder);
         nodes.put(id.address(), swim);
         decoders.put(id.address(), decoder);
         swim.start(now, List.of());
@@ -89,8 +80,7 @@ public final class TestCluster {
 
     public void register(NodeId id, Instance... instances) {
         RecordEncoder encoder = new RecordEncoder(config.labels());
-        node(id).setRecords(
-                        now, encoder.encode(List.of(instances), List.of(), List.of(), List.of()));
+        node(id).setRecords(now, encoder.encode(List.of(instances), List.of(), List.of(), List.of()));
     }
 
     public List<Member> members(NodeId id) {
@@ -132,8 +122,7 @@ public final class TestCluster {
             while (next < rumors.size() && writer.add(RumorCodec.encode(rumors.get(next)))) {
                 next++;
             }
-            nodes.get(to.address())
-                    .receive(now, TransportKind.TCP, from.address(), writer.finish());
+            nodes.get(to.address()).receive(now, TransportKind.TCP, from.address(), writer.finish());
         }
     }
 
@@ -182,19 +171,19 @@ public final class TestCluster {
             if (!nodes.containsKey(to)) {
                 return;
             }
-            ByteBuffer copy = ByteBuffer.allocate(packet.remaining()).put(packet).flip();
+            ByteBuffer copy =
+                    ByteBuffer.allocate(packet.remaining()).put(packet).flip();
             tap.sent(transport, from.address(), to, copy.duplicate());
-            arriving.add(
-                    () -> {
-                        Swim receiver = nodes.get(to);
-                        Swim sender = nodes.get(from.address());
-                        if (receiver != null) {
-                            receiver.receive(now, transport, from.address(), copy);
-                        }
-                        if (receiver != null && sender != null && transport == TransportKind.TCP) {
-                            sender.tcpChanged(now, to, TcpOutcome.ACCEPTED);
-                        }
-                    });
+            arriving.add(() -> {
+                Swim receiver = nodes.get(to);
+                Swim sender = nodes.get(from.address());
+                if (receiver != null) {
+                    receiver.receive(now, transport, from.address(), copy);
+                }
+                if (receiver != null && sender != null && transport == TransportKind.TCP) {
+                    sender.tcpChanged(now, to, TcpOutcome.ACCEPTED);
+                }
+            });
         }
     }
 }

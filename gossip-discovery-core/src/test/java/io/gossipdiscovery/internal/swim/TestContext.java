@@ -9,7 +9,6 @@ import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
 import java.nio.ByteBuffer;
 import java.util.Random;
 
@@ -24,33 +23,26 @@ public final class TestContext {
 
     /** A context that runs an action for each packet, which may throw. */
     public static SwimContext of(NodeConfig config, SwimListener listener, Runnable onPacket) {
-        Outbox outbox =
-                new Outbox() {
-                    @Override
-                    public void sendUdp(Address to, ByteBuffer packet) {
-                        onPacket.run();
-                    }
+        Outbox outbox = new Outbox() {
+            @Override
+            public void sendUdp(Address to, ByteBuffer packet) {
+                onPacket.run();
+            }
 
-                    @Override
-                    public void sendTcp(Address to, ByteBuffer packet) {
-                        onPacket.run();
-                    }
+            @Override
+            public void sendTcp(Address to, ByteBuffer packet) {
+                onPacket.run();
+            }
 
-                    @Override
-                    public void openLifeline(Address to, ByteBuffer packet) {}
+            @Override
+            public void openLifeline(Address to, ByteBuffer packet) {}
 
-                    @Override
-                    public void closeLifeline(Address to) {}
-                };
+            @Override
+            public void closeLifeline(Address to) {}
+        };
         Random random = new Random(1);
         return new SwimContext(
-                config,
-                WireVersions.CURRENT,
-                RecordCodec.HINTS,
-                new Timers(),
-                random,
-                outbox,
-                e -> e.accept(listener));
+                config, WireVersions.CURRENT, RecordCodec.HINTS, new Timers(), random, outbox, e -> e.accept(listener));
     }
 
     public static NodeId nodeId(int i, long generation) {

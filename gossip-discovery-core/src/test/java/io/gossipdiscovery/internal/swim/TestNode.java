@@ -30,7 +30,6 @@ import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.Visibility;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -48,11 +47,7 @@ public final class TestNode implements Outbox, MemberListener {
 
     /** A packet that the node sent. */
     public record Sent(
-            TransportKind transport,
-            Address to,
-            long targetGeneration,
-            Message message,
-            List<Rumor> rumors) {}
+            TransportKind transport, Address to, long targetGeneration, Message message, List<Rumor> rumors) {}
 
     public final Swim swim;
     public final List<Sent> sent = new ArrayList<>();
@@ -79,15 +74,7 @@ public final class TestNode implements Outbox, MemberListener {
     public TestNode(NodeConfig config) {
         this.config = config;
         encoder = new RecordEncoder(config.labels());
-        swim =
-                new Swim(
-                        SELF,
-                        config,
-                        WireVersions.CURRENT,
-                        RecordCodec.HINTS,
-                        new Random(1),
-                        this,
-                        decoder);
+        swim = new Swim(SELF, config, WireVersions.CURRENT, RecordCodec.HINTS, new Random(1), this, decoder);
         swim.start(now, encoder.first());
     }
 
@@ -111,9 +98,7 @@ public final class TestNode implements Outbox, MemberListener {
 
     /** Metadata with one instance of a service. */
     public static Rumor.Metadata metadata(NodeId owner, long version, String service) {
-        NodeMetadata metadata =
-                new NodeMetadata(
-                        version, new TreeMap<>(), List.of(Instance.of(service, "i", "h", 1)));
+        NodeMetadata metadata = new NodeMetadata(version, new TreeMap<>(), List.of(Instance.of(service, "i", "h", 1)));
         return new Rumor.Metadata(owner, version, TestRecords.encode(metadata));
     }
 
@@ -152,11 +137,7 @@ public final class TestNode implements Outbox, MemberListener {
     }
 
     private void receive(
-            TransportKind transport,
-            NodeId from,
-            long targetGeneration,
-            Message message,
-            Rumor... rumors) {
+            TransportKind transport, NodeId from, long targetGeneration, Message message, Rumor... rumors) {
         PacketWriter writer = new PacketWriter(config.cluster(), WireFormat.MAX_TCP_BYTES);
         writer.begin(from, targetGeneration, message);
         for (Rumor rumor : rumors) {
@@ -212,8 +193,7 @@ public final class TestNode implements Outbox, MemberListener {
         setInstances(instances, List.of(), List.of());
     }
 
-    public void setInstances(
-            List<Instance> instances, List<ExternalInstance> external, List<SiteLink> links) {
+    public void setInstances(List<Instance> instances, List<ExternalInstance> external, List<SiteLink> links) {
         swim.setRecords(now, encoder.encode(instances, external, links, List.of()));
     }
 
@@ -226,8 +206,11 @@ public final class TestNode implements Outbox, MemberListener {
 
     /** Returns the sent messages of one kind, and clears {@link #sent}. */
     public <M extends Message> List<M> takeSent(Class<M> kind) {
-        List<M> taken =
-                sent.stream().map(Sent::message).filter(kind::isInstance).map(kind::cast).toList();
+        List<M> taken = sent.stream()
+                .map(Sent::message)
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .toList();
         sent.clear();
         return taken;
     }
@@ -263,8 +246,7 @@ public final class TestNode implements Outbox, MemberListener {
 
     private Sent read(TransportKind transport, Address to, ByteBuffer bytes) {
         Packet packet = new PacketReader(config.cluster()).read(transport, SELF.address(), bytes);
-        return new Sent(
-                transport, to, packet.targetGeneration(), packet.message(), packet.rumors());
+        return new Sent(transport, to, packet.targetGeneration(), packet.message(), packet.rumors());
     }
 
     @Override

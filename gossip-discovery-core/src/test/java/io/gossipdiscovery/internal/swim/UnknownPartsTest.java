@@ -1,18 +1,15 @@
 package io.gossipdiscovery.internal.swim;
 
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** What a node does with the parts of a packet that a later release has added. */
 class UnknownPartsTest {
@@ -41,7 +38,9 @@ class UnknownPartsTest {
         node.receive(B, new Message.MetadataRequest(List.of(A)));
         node.run(200);
 
-        assertThat(node.member(A).instances()).isNotEmpty().isEqualTo(other.member(A).instances());
+        assertThat(node.member(A).instances())
+                .isNotEmpty()
+                .isEqualTo(other.member(A).instances());
         assertThat(node.swim.viewHash()).isNotEqualTo(other.swim.viewHash());
         assertThat(node.sentRumors(Rumor.Metadata.class))
                 .filteredOn(it -> it.about().equals(A))
@@ -51,8 +50,7 @@ class UnknownPartsTest {
 
     @Test
     void anUnknownItemDoesNotHoldUpLaterEvents() {
-        List<Message.EventItem> items =
-                List.of(new Message.UnknownItem(), new Message.Published("e", new byte[0]));
+        List<Message.EventItem> items = List.of(new Message.UnknownItem(), new Message.Published("e", new byte[0]));
 
         node.receive(A, new Message.Events(1, 1, 2, 1, true, items));
 

@@ -8,7 +8,6 @@ import io.gossipdiscovery.internal.transport.Counters.Count;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
 import org.junit.jupiter.api.Test;
 
 class CountersTest {
@@ -54,17 +53,13 @@ class CountersTest {
         counters.snapshotChanged(null, suspect);
         counters.snapshotChanged(suspect, member(2, MemberStatus.ALIVE));
         counters.snapshotChanged(alive, alive);
-        assertThat(counters.snapshot())
-                .containsEntry("suspicions.raised", 0L)
-                .containsEntry("suspicions.refuted", 0L);
+        assertThat(counters.snapshot()).containsEntry("suspicions.raised", 0L).containsEntry("suspicions.refuted", 0L);
 
         counters.snapshotChanged(alive, suspect);
         counters.snapshotChanged(suspect, suspect);
         counters.snapshotChanged(suspect, alive);
         counters.snapshotChanged(suspect, member(1, MemberStatus.DEAD));
-        assertThat(counters.snapshot())
-                .containsEntry("suspicions.raised", 1L)
-                .containsEntry("suspicions.refuted", 1L);
+        assertThat(counters.snapshot()).containsEntry("suspicions.raised", 1L).containsEntry("suspicions.refuted", 1L);
     }
 
     private static MemberSnapshot member(long generation, MemberStatus status) {

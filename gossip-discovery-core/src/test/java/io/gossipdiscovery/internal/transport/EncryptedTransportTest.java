@@ -12,19 +12,17 @@ import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.KeyWarnings;
 import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 import io.gossipdiscovery.model.Address;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.slf4j.event.EventRecordingLogger;
-import org.slf4j.event.SubstituteLoggingEvent;
-import org.slf4j.helpers.SubstituteLogger;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.event.EventRecordingLogger;
+import org.slf4j.event.SubstituteLoggingEvent;
+import org.slf4j.helpers.SubstituteLogger;
 
 class EncryptedTransportTest {
     private final EventLoopThread eventLoop = EventLoopThread.open(new Counters());
@@ -40,13 +38,10 @@ class EncryptedTransportTest {
         RecordingEnd end = new RecordingEnd(eventLoop, TcpLimits.DEFAULT);
         InetAddress ip = end.address.inet();
         KeyRing keys = KeyRing.parse(List.of(EncryptionKey.generate()), "default");
-        Transport encrypted =
-                new EncryptedTransport(
-                        SocketTransport.bind(eventLoop, ip, 0, TcpLimits.DEFAULT),
-                        new PacketCipher("default", keys, new SecureRandom()),
-                        new KeyWarnings(
-                                new EventRecordingLogger(
-                                        new SubstituteLogger("test", warnings, false), warnings)));
+        Transport encrypted = new EncryptedTransport(
+                SocketTransport.bind(eventLoop, ip, 0, TcpLimits.DEFAULT),
+                new PacketCipher("default", keys, new SecureRandom()),
+                new KeyWarnings(new EventRecordingLogger(new SubstituteLogger("test", warnings, false), warnings)));
         eventLoop.loop().submit(() -> encrypted.open(end)).syncUninterruptibly();
         Address address = Address.of(ip, encrypted.port());
 

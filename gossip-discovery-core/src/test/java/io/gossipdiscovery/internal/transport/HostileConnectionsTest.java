@@ -1,17 +1,12 @@
 package io.gossipdiscovery.internal.transport;
 
 import static io.gossipdiscovery.internal.transport.TestTcpLimits.withFrameTimeout;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.Address;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -20,12 +15,13 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** Strangers hold what they can get. Members must get through anyway. */
 class HostileConnectionsTest {
     /** No timeout makes room during a test. */
-    private static final TcpLimits PATIENT =
-            withFrameTimeout(TcpLimits.DEFAULT, Duration.ofHours(1));
+    private static final TcpLimits PATIENT = withFrameTimeout(TcpLimits.DEFAULT, Duration.ofHours(1));
 
     private static final byte[] LARGE =
             Frame.PACKET.wrap(ByteBuffer.allocate(WireFormat.MAX_TCP_BYTES)).array();
@@ -55,8 +51,7 @@ class HostileConnectionsTest {
 
     @Test
     void slowSendersDoNotDisplaceANewerConnection() throws IOException {
-        RecordingEnd node =
-                end(new TcpLimits(Duration.ofHours(1), Duration.ofHours(1), 3, 64, 3, 3));
+        RecordingEnd node = end(new TcpLimits(Duration.ofHours(1), Duration.ofHours(1), 3, 64, 3, 3));
         List<Socket> strangers = List.of(connect(node), connect(node));
         Socket member = connect(node);
         member.getOutputStream().write(LARGE, 0, 10);
@@ -86,11 +81,11 @@ class HostileConnectionsTest {
     /** A stranger gets an answer if he has recorded a request. */
     @Test
     void unreadAnswersKeepNobodyOut() throws IOException {
-        RecordingEnd node =
-                end(new TcpLimits(Duration.ofHours(1), Duration.ofHours(1), 2, 64, 2, 2));
+        RecordingEnd node = end(new TcpLimits(Duration.ofHours(1), Duration.ofHours(1), 2, 64, 2, 2));
         node.viewPackets = 60; // more than the socket buffers hold
-        byte[] request =
-                Frame.READ_ONLY.wrap(ByteBuffer.allocate(WireFormat.MAX_TCP_BYTES)).array();
+        byte[] request = Frame.READ_ONLY
+                .wrap(ByteBuffer.allocate(WireFormat.MAX_TCP_BYTES))
+                .array();
         Socket first = connect(node);
         first.getOutputStream().write(request);
         Await.until("the first is answered", () -> node.count("tcp.received") == 1);
@@ -113,14 +108,13 @@ class HostileConnectionsTest {
         opened.add(deaf);
         Address listener = node.address.withPort(deaf.getLocalPort());
 
-        node.eventLoop.execute(
-                () -> {
-                    for (int i = 0; i < PATIENT.outbound(); i++) {
-                        node.transport.sendTcp(listener, ByteBuffer.allocate(1));
-                    }
-                    node.transport.sendTcp(member.address, ByteBuffer.allocate(1));
-                    node.transport.flush();
-                });
+        node.eventLoop.execute(() -> {
+            for (int i = 0; i < PATIENT.outbound(); i++) {
+                node.transport.sendTcp(listener, ByteBuffer.allocate(1));
+            }
+            node.transport.sendTcp(member.address, ByteBuffer.allocate(1));
+            node.transport.flush();
+        });
 
         Await.until("it arrives", () -> member.arrivals.size() == 1);
     }

@@ -1,13 +1,12 @@
 package io.gossipdiscovery.internal.transport;
 
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIf;
-
 import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /**
  * Marks a test that is about several IP addresses. It is skipped where 127.0.0.1 is the only
@@ -16,8 +15,7 @@ import java.net.ServerSocket;
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("linux")
 @EnabledIf(
-        value =
-                "io.gossipdiscovery.internal.transport.NeedsSeveralAddresses$Loopback#hasAllAddresses",
+        value = "io.gossipdiscovery.internal.transport.NeedsSeveralAddresses$Loopback#hasAllAddresses",
         disabledReason = "This machine cannot listen on all of 127.0.0.0/8")
 public @interface NeedsSeveralAddresses {
     final class Loopback {

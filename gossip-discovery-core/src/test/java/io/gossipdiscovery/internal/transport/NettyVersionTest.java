@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-
 import io.netty.util.Version;
-
 import org.junit.jupiter.api.Test;
 
 /** The profiles {@code netty-4.1} and {@code netty-all} run the same classes with other jars. */
 class NettyVersionTest {
     @Test
     void allModulesOfNettyHaveTheExpectedVersion() {
-        assertThat(Version.identify().values().stream().map(Version::artifactVersion).distinct())
+        assertThat(Version.identify().values().stream()
+                        .map(Version::artifactVersion)
+                        .distinct())
                 .singleElement()
                 .asString()
                 .startsWith(System.getProperty("netty.line", "4."));
@@ -23,10 +23,9 @@ class NettyVersionTest {
     /** Also covers the calls that no other test reaches. */
     @Test
     void thisVersionHasAllThatWeUse() {
-        assertThat(
-                        new ClassFileImporter()
-                                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                                .importPackagesOf(Transport.class))
+        assertThat(new ClassFileImporter()
+                        .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                        .importPackagesOf(Transport.class))
                 .flatMap(JavaClass::getAccessesFromSelf)
                 .filteredOn(access -> access.getTargetOwner().getName().startsWith("io.netty."))
                 .isNotEmpty()

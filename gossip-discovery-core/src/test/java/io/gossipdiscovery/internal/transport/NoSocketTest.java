@@ -4,16 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.Address;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** Tests a system without free file descriptors. */
 class NoSocketTest {
@@ -55,12 +53,11 @@ class NoSocketTest {
     void aLifelineThatWasNeverOpenCanBeClosed() {
         end.eventLoop
                 .loop()
-                .submit(
-                        () -> {
-                            end.transport.openLifeline(NOBODY, ByteBuffer.wrap(PACKET));
-                            end.transport.closeLifeline(NOBODY);
-                            end.transport.flush();
-                        })
+                .submit(() -> {
+                    end.transport.openLifeline(NOBODY, ByteBuffer.wrap(PACKET));
+                    end.transport.closeLifeline(NOBODY);
+                    end.transport.flush();
+                })
                 .syncUninterruptibly();
         assertThat(end.broken).isEmpty();
     }

@@ -1,17 +1,9 @@
 package io.gossipdiscovery.internal.transport;
 
 import static io.gossipdiscovery.internal.transport.RecordingEnd.REFUSING;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.TransportKind;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -21,6 +13,11 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class OutboundConnectionsTest {
     private static final byte[] PACKET = {1, 2, 3};
@@ -48,9 +45,7 @@ class OutboundConnectionsTest {
 
     @Test
     @Tag("linux")
-    @EnabledOnOs(
-            value = OS.LINUX,
-            disabledReason = "Other systems may refuse when a backlog is full")
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "Other systems may refuse when a backlog is full")
     void aConnectionThatTimesOutIsNotReportedAsRefused() throws IOException {
         TcpLimits limits = new TcpLimits(Duration.ofMinutes(1), Duration.ofMillis(100), 8, 8, 8, 8);
         RecordingEnd one = new RecordingEnd(opened(), limits);
@@ -59,8 +54,7 @@ class OutboundConnectionsTest {
             for (int i = 0; i < 8; i++) {
                 one.send(TransportKind.TCP, one.address.withPort(full.getLocalPort()), PACKET);
             }
-            Await.until(
-                    "all have ended", () -> one.count("tcp.sent") + one.count("tcp.failed") == 8);
+            Await.until("all have ended", () -> one.count("tcp.sent") + one.count("tcp.failed") == 8);
         }
         assertThat(one.count("tcp.failed")).isPositive();
         assertThat(one.refused).isEmpty();

@@ -3,12 +3,7 @@ package io.gossipdiscovery.internal.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -21,6 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 class PortProbeTest {
 
@@ -48,9 +45,11 @@ class PortProbeTest {
             client.bind(new InetSocketAddress(HOST, 0));
             client.connect(listening.getLocalSocketAddress());
 
-            assertThat(probe(HOST, listening.getLocalPort(), it -> it.checkPort(PATIENT)).join())
+            assertThat(probe(HOST, listening.getLocalPort(), it -> it.checkPort(PATIENT))
+                            .join())
                     .isEqualTo(Result.ACCEPTED);
-            assertThat(probe(HOST, client.getLocalPort(), it -> it.checkPort(PATIENT)).join())
+            assertThat(probe(HOST, client.getLocalPort(), it -> it.checkPort(PATIENT))
+                            .join())
                     .isEqualTo(Result.REFUSED);
             assertThat(failure).isInstanceOf(ConnectException.class);
         }
@@ -61,12 +60,8 @@ class PortProbeTest {
         try (ServerSocket frozen = listen()) {
             Duration timeout = Duration.ofSeconds(1);
 
-            assertThat(
-                            probe(
-                                            HOST,
-                                            frozen.getLocalPort(),
-                                            it -> it.checkProgram(false, timeout))
-                                    .join())
+            assertThat(probe(HOST, frozen.getLocalPort(), it -> it.checkProgram(false, timeout))
+                            .join())
                     .isEqualTo(Result.STALLED);
         }
     }
@@ -76,18 +71,10 @@ class PortProbeTest {
         HttpServer running = HttpServer.create(new InetSocketAddress(HOST, 0), 0);
         running.start();
         try (ServerSocket frozen = listen()) {
-            var waiting =
-                    probe(
-                            HOST,
-                            frozen.getLocalPort(),
-                            it -> it.checkProgram(false, Duration.ofHours(1)));
+            var waiting = probe(HOST, frozen.getLocalPort(), it -> it.checkProgram(false, Duration.ofHours(1)));
 
-            assertThat(
-                            probe(
-                                            HOST,
-                                            running.getAddress().getPort(),
-                                            it -> it.checkProgram(false, PATIENT))
-                                    .join())
+            assertThat(probe(HOST, running.getAddress().getPort(), it -> it.checkProgram(false, PATIENT))
+                            .join())
                     .isEqualTo(Result.ACCEPTED);
             assertThat(waiting).isNotDone();
         } finally {
@@ -113,14 +100,10 @@ class PortProbeTest {
     private CompletableFuture<Result> probe(String host, int port, Consumer<PortProbe> start) {
         CompletableFuture<Result> done = new CompletableFuture<>();
         PortProbe probe =
-                new PortProbe(
-                        host,
-                        port,
-                        new PortProbe.Threads(eventLoop, blocking::add),
-                        (result, cause) -> {
-                            failure = cause;
-                            done.complete(result);
-                        });
+                new PortProbe(host, port, new PortProbe.Threads(eventLoop, blocking::add), (result, cause) -> {
+                    failure = cause;
+                    done.complete(result);
+                });
         eventLoop.execute(() -> start.accept(probe));
         return done.orTimeout(PATIENT.toSeconds(), TimeUnit.SECONDS);
     }

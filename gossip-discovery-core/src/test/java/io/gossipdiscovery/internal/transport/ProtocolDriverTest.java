@@ -16,13 +16,6 @@ import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -39,6 +32,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the driver with the real protocol and real sockets. */
 class ProtocolDriverTest implements ProtocolDriver.Owner, MemberListener, Outbox {
@@ -60,15 +58,8 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, MemberListener, Outbox
         transport = SocketTransport.bind(eventLoop, ip, 0, TcpLimits.DEFAULT);
         NodeId self = new NodeId(Address.of(ip, transport.port()), 1);
         Listeners listeners = event -> event.accept(this);
-        swim =
-                new Swim(
-                        self,
-                        NodeConfig.local(),
-                        WireVersions.CURRENT,
-                        RecordCodec.HINTS,
-                        new Random(1),
-                        this,
-                        listeners);
+        swim = new Swim(
+                self, NodeConfig.local(), WireVersions.CURRENT, RecordCodec.HINTS, new Random(1), this, listeners);
         driver = new ProtocolDriver(eventLoop, transport, swim, listeners, this);
         driver.start(List.of());
         Await.until("the first turn ends", () -> turns.get() > 0);
@@ -89,13 +80,8 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, MemberListener, Outbox
     @Test
     void anExceptionOfTheProtocolIsReportedAndTheLoopGoesOn() {
         observerThrows = true;
-        driver.command(
-                now ->
-                        swim.setRecords(
-                                now,
-                                List.of(
-                                        new MetadataRecord(
-                                                new RecordKey(1, 0), new byte[1], null))));
+        driver.command(now ->
+                swim.setRecords(now, List.of(new MetadataRecord(new RecordKey(1, 0), new byte[1], null))));
         Await.until("reported", () -> eventLoop.counters().snapshot().get("failures") == 1);
         assertThat(eventLoop.firstFailure().join()).hasMessage("a listener");
         observerThrows = false;
@@ -117,16 +103,13 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, MemberListener, Outbox
     void commandsOfOneTurnEndItOnce() {
         CountDownLatch done = new CountDownLatch(1);
         int[] ends = new int[2];
-        eventLoop
-                .loop()
-                .execute(
-                        () -> {
-                            ends[0] = turns.get();
-                            for (int i = 0; i < 50; i++) {
-                                driver.command(now -> ends[1] = turns.get());
-                            }
-                            driver.command(now -> done.countDown());
-                        });
+        eventLoop.loop().execute(() -> {
+            ends[0] = turns.get();
+            for (int i = 0; i < 50; i++) {
+                driver.command(now -> ends[1] = turns.get());
+            }
+            driver.command(now -> done.countDown());
+        });
         Await.until("all commands ran", () -> done.getCount() == 0);
         assertThat(ends[1] - ends[0]).as("ends until the last of them").isLessThanOrEqualTo(1);
     }
@@ -138,13 +121,12 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, MemberListener, Outbox
         Await.until("a seed is asked", () -> events.contains("sent"));
         CountDownLatch pause = new CountDownLatch(1);
         AtomicLong alarm = new AtomicLong(Long.MAX_VALUE);
-        driver.command(
-                now -> {
-                    // A new seed makes the timer that asks the seeds the next one.
-                    swim.setSeeds(now, List.of(Address.parse("127.0.0.9:2")));
-                    alarm.set(swim.nextDeadlineNanos());
-                    awaitOver(pause);
-                });
+        driver.command(now -> {
+            // A new seed makes the timer that asks the seeds the next one.
+            swim.setSeeds(now, List.of(Address.parse("127.0.0.9:2")));
+            alarm.set(swim.nextDeadlineNanos());
+            awaitOver(pause);
+        });
         Await.until("the event loop is blocked", () -> alarm.get() != Long.MAX_VALUE);
         events.clear();
         sendGarbage(200, 4);
@@ -159,12 +141,11 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, MemberListener, Outbox
     @Test
     void aRejectedPacketEndsATurn() {
         CompletableFuture<Integer> ended = new CompletableFuture<>();
-        eventLoop.execute(
-                () -> {
-                    int before = turns.get();
-                    driver.packetRejected(Address.parse("127.0.0.9:1"), DropReason.UNKNOWN_KEY);
-                    eventLoop.execute(() -> ended.complete(turns.get() - before));
-                });
+        eventLoop.execute(() -> {
+            int before = turns.get();
+            driver.packetRejected(Address.parse("127.0.0.9:1"), DropReason.UNKNOWN_KEY);
+            eventLoop.execute(() -> ended.complete(turns.get() - before));
+        });
         assertThat(ended.join()).isPositive();
     }
 

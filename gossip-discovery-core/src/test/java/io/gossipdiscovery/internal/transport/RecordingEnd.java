@@ -4,7 +4,6 @@ import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.model.Address;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -51,18 +50,15 @@ final class RecordingEnd implements TransportListener {
     }
 
     void send(TransportKind kind, Address to, byte[] packet) {
-        eventLoop
-                .loop()
-                .execute(
-                        () -> {
-                            if (kind == TransportKind.UDP) {
-                                transport.sendUdp(to, ByteBuffer.wrap(packet));
+        eventLoop.loop().execute(() -> {
+            if (kind == TransportKind.UDP) {
+                transport.sendUdp(to, ByteBuffer.wrap(packet));
 
-                            } else {
-                                transport.sendTcp(to, ByteBuffer.wrap(packet));
-                            }
-                            transport.flush();
-                        });
+            } else {
+                transport.sendTcp(to, ByteBuffer.wrap(packet));
+            }
+            transport.flush();
+        });
     }
 
     /** Waits until the event loop has handled all sockets that it last found ready. */

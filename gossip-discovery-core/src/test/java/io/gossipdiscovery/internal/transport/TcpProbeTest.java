@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.netty.channel.ConnectTimeoutException;
-
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,6 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 
 class TcpProbeTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();

@@ -2,17 +2,12 @@ package io.gossipdiscovery.internal.transport;
 
 import static io.gossipdiscovery.internal.transport.RecordingEnd.REFUSING;
 import static io.gossipdiscovery.internal.transport.TestTcpLimits.withFrameTimeout;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -28,6 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** Tests UDP and TCP over real sockets. */
 class TransportTest {
@@ -50,9 +47,7 @@ class TransportTest {
         one.send(TransportKind.UDP, two.address, packet);
         Await.until("it arrives", () -> !two.arrivals.isEmpty());
         assertThat(two.arrivals)
-                .containsExactly(
-                        new RecordingEnd.Arrival(
-                                TransportKind.UDP, one.address, ByteBuffer.wrap(packet)));
+                .containsExactly(new RecordingEnd.Arrival(TransportKind.UDP, one.address, ByteBuffer.wrap(packet)));
         Await.until("it counts as sent", () -> one.count("udp.bytes.sent") == 1400);
         assertThat(two.count("udp.bytes.received")).isEqualTo(1400);
     }
@@ -60,8 +55,7 @@ class TransportTest {
     @Test
     @NeedsSeveralAddresses
     void aTcpPacketComesFromTheAddressOfItsSender() throws IOException {
-        RecordingEnd one =
-                new RecordingEnd(opened(), InetAddress.getByName("127.0.0.2"), TcpLimits.DEFAULT);
+        RecordingEnd one = new RecordingEnd(opened(), InetAddress.getByName("127.0.0.2"), TcpLimits.DEFAULT);
         RecordingEnd two = end();
         one.send(TransportKind.TCP, two.address, new byte[] {1});
         Await.until("it arrives", () -> !two.arrivals.isEmpty());
@@ -106,15 +100,12 @@ class TransportTest {
     void thereIsALimitForOutboundConnections() throws IOException {
         RecordingEnd one = end(new Limit().outbound(2));
         RecordingEnd two = end();
-        one.eventLoop
-                .loop()
-                .execute(
-                        () -> {
-                            for (int i = 0; i < 5; i++) {
-                                one.transport.sendTcp(two.address, ByteBuffer.wrap(new byte[] {1}));
-                            }
-                            one.transport.flush();
-                        });
+        one.eventLoop.loop().execute(() -> {
+            for (int i = 0; i < 5; i++) {
+                one.transport.sendTcp(two.address, ByteBuffer.wrap(new byte[] {1}));
+            }
+            one.transport.flush();
+        });
         Await.until("two arrive", () -> two.arrivals.size() == 2);
         Await.until("two are sent", () -> one.count("tcp.sent") == 2);
         assertThat(one.count("tcp.dropped")).isEqualTo(3);
@@ -123,8 +114,7 @@ class TransportTest {
     @Test
     @NeedsSeveralAddresses
     void atALimitTheOldestConnectionIsClosed() throws IOException {
-        RecordingEnd one =
-                end(new Limit().inbound(3).inboundPerHost(2).frameTimeout(Duration.ofMinutes(1)));
+        RecordingEnd one = end(new Limit().inbound(3).inboundPerHost(2).frameTimeout(Duration.ofMinutes(1)));
         Socket first = guest(one, "127.0.0.2");
         Socket second = guest(one, "127.0.0.2");
         RecordingEnd other = end();
@@ -219,10 +209,7 @@ class TransportTest {
         guest(one).close();
         Await.until(
                 "all were used",
-                () ->
-                        one.arrivals.size() == 2
-                                && one.refused.size() == 1
-                                && one.rejections.size() == 1);
+                () -> one.arrivals.size() == 2 && one.refused.size() == 1 && one.rejections.size() == 1);
         one.closeLifeline(one.address);
         Await.until(
                 "only the ports are open",
@@ -234,7 +221,8 @@ class TransportTest {
         RecordingEnd one = end();
         byte[] frame = {'G', 'D', 'S', '1', 0, 0, 0, 2, 10, 11};
         Socket guest = guest(one);
-        guest.getOutputStream().write(ByteBuffer.allocate(20).put(frame).put(frame).array());
+        guest.getOutputStream()
+                .write(ByteBuffer.allocate(20).put(frame).put(frame).array());
         Await.until("it arrives", () -> one.arrivals.size() == 1);
         Await.until("it is closed", () -> isClosed(guest));
         assertThat(one.arrivals.get(0).packet()).isEqualTo(ByteBuffer.wrap(new byte[] {10, 11}));
@@ -277,9 +265,8 @@ class TransportTest {
         new DatagramSocket(one.address.port(), ip).close();
         Await.until(
                 "the thread has ended",
-                () ->
-                        Thread.getAllStackTraces().keySet().stream()
-                                .noneMatch(t -> t.getName().equals("gossip-to-be-closed")));
+                () -> Thread.getAllStackTraces().keySet().stream()
+                        .noneMatch(t -> t.getName().equals("gossip-to-be-closed")));
     }
 
     private RecordingEnd end() throws IOException {
@@ -291,16 +278,15 @@ class TransportTest {
     }
 
     private EventLoopThread recordingSocketsIn(List<Channel> sockets) {
-        OpenSockets recording =
-                new OpenSockets() {
-                    @Override
-                    <S extends Closeable> S add(S socket) {
-                        if (socket instanceof Channel channel) {
-                            sockets.add(channel);
-                        }
-                        return super.add(socket);
-                    }
-                };
+        OpenSockets recording = new OpenSockets() {
+            @Override
+            <S extends Closeable> S add(S socket) {
+                if (socket instanceof Channel channel) {
+                    sockets.add(channel);
+                }
+                return super.add(socket);
+            }
+        };
         EventLoopThread eventLoop = new EventLoopThread(recording, new Counters());
         eventLoops.add(eventLoop);
         return eventLoop;
@@ -366,12 +352,7 @@ class TransportTest {
 
         private TcpLimits with(int inbound, int perHost, int outbound) {
             return new TcpLimits(
-                    limits.frameTimeout(),
-                    limits.connectTimeout(),
-                    inbound,
-                    perHost,
-                    outbound,
-                    limits.lifelines());
+                    limits.frameTimeout(), limits.connectTimeout(), inbound, perHost, outbound, limits.lifelines());
         }
     }
 }

@@ -22,12 +22,6 @@ import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -42,6 +36,10 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real nodes on real sockets, some of which send the packets of an invented later release. */
 class MixedReleasesTest {
@@ -52,7 +50,9 @@ class MixedReleasesTest {
     private static final String CONFLICT =
             "it speaks wire versions 2 to 3 and this node speaks version 1, so upgrade gossip-discovery here";
 
-    @RegisterExtension final Nodes nodes = new Nodes();
+    @RegisterExtension
+    final Nodes nodes = new Nodes();
+
     private final List<String> log = new CopyOnWriteArrayList<>();
 
     @Test
@@ -78,17 +78,13 @@ class MixedReleasesTest {
         RunningNode seed = start(key, pretending(LATER, key));
         RunningNode joiner = start(key, pretending(LATER, key), address(seed));
 
-        Await.until(
-                "several packets",
-                () -> count(seed, "version") > 2 && count(joiner, "version") > 2,
-                () -> log);
+        Await.until("several packets", () -> count(seed, "version") > 2 && count(joiner, "version") > 2, () -> log);
 
         assertThat(log)
                 .containsExactlyInAnyOrder(
                         "Cannot exchange packets with " + address(seed) + ": " + CONFLICT,
                         "Cannot exchange packets with " + address(joiner) + ": " + CONFLICT);
-        assertThat(joiner.diagnostics().explainSeeds())
-                .containsExactly(address(seed) + " (" + CONFLICT + ")");
+        assertThat(joiner.diagnostics().explainSeeds()).containsExactly(address(seed) + " (" + CONFLICT + ")");
         assertThat(seed.diagnostics().activity().rejections())
                 .anyMatch(it -> it.reason().equals("VERSION"));
     }
@@ -96,8 +92,7 @@ class MixedReleasesTest {
     @Test
     void aStrangerCannotCauseAConflict() throws IOException {
         RunningNode node = start(KEY, Network.SOCKETS);
-        ByteBuffer plain =
-                write(new Packet.Header(2, LATER, STRANGER, 0), new Message.Ping(1, 1, 0));
+        ByteBuffer plain = write(new Packet.Header(2, LATER, STRANGER, 0), new Message.Ping(1, 1, 0));
         PacketWriter writer = new PacketWriter(CLUSTER, 1400);
         writer.begin(STRANGER, 0, new Message.Ping(1, 1, 0));
         ByteBuffer altered = cipher(KEY).encrypt(TransportKind.UDP, writer.finish());
@@ -107,16 +102,12 @@ class MixedReleasesTest {
         try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress("127.0.0.1", 0))) {
             Address to = node.self().address();
             for (ByteBuffer packet : List.of(plain, altered)) {
-                socket.send(
-                        new DatagramPacket(
-                                packet.array(), packet.remaining(), to.inet(), to.port()));
+                socket.send(new DatagramPacket(packet.array(), packet.remaining(), to.inet(), to.port()));
             }
         }
 
         Await.until(
-                "both are dropped",
-                () -> count(node, "not_encrypted") == 1 && count(node, "corrupt") == 1,
-                () -> log);
+                "both are dropped", () -> count(node, "not_encrypted") == 1 && count(node, "corrupt") == 1, () -> log);
         assertThat(count(node, "version")).isZero();
         assertThat(log).isEmpty();
     }
@@ -126,21 +117,17 @@ class MixedReleasesTest {
         Address node = start(KEY, Network.SOCKETS).self().address();
         Packet.Header both = new Packet.Header(1, new WireVersions(1, 2), STRANGER, 0);
 
-        assertThat(ask(node, both, new Message.ViewRequest()).header().version()).isEqualTo(1);
-        for (Packet answer :
-                List.of(
-                        ask(node, both, new Message.Unknown()),
-                        ask(
-                                node,
-                                new Packet.Header(2, LATER, STRANGER, 0),
-                                new Message.ViewRequest()))) {
+        assertThat(ask(node, both, new Message.ViewRequest()).header().version())
+                .isEqualTo(1);
+        for (Packet answer : List.of(
+                ask(node, both, new Message.Unknown()),
+                ask(node, new Packet.Header(2, LATER, STRANGER, 0), new Message.ViewRequest()))) {
             assertThat(answer.header().isVersionNotice()).isTrue();
             assertThat(answer.header().spoken()).isEqualTo(WireVersions.CURRENT);
         }
     }
 
-    private static Packet ask(Address node, Packet.Header header, Message request)
-            throws IOException {
+    private static Packet ask(Address node, Packet.Header header, Message request) throws IOException {
         PacketCipher cipher = cipher(KEY);
         byte[] bytes = cipher.encrypt(TransportKind.TCP, write(header, request)).array();
         try (Socket socket = new Socket(node.inet(), node.port())) {
@@ -163,25 +150,16 @@ class MixedReleasesTest {
         PacketCipher cipher = cipher(key);
         return (eventLoop, ip, port) -> {
             Transport sockets = Network.SOCKETS.bind(eventLoop, ip, port);
-            InvocationHandler rewriting =
-                    (proxy, method, arguments) -> {
-                        if (arguments != null
-                                && arguments[arguments.length - 1] instanceof ByteBuffer packet) {
-                            TransportKind kind =
-                                    method.getName().equals("sendUdp")
-                                            ? TransportKind.UDP
-                                            : TransportKind.TCP;
-                            ByteBuffer later =
-                                    rewrite(read(cipher.decrypt(kind, packet)), versions);
-                            arguments[arguments.length - 1] = cipher.encrypt(kind, later);
-                        }
-                        return method.invoke(sockets, arguments);
-                    };
-            return (Transport)
-                    Proxy.newProxyInstance(
-                            Transport.class.getClassLoader(),
-                            new Class<?>[] {Transport.class},
-                            rewriting);
+            InvocationHandler rewriting = (proxy, method, arguments) -> {
+                if (arguments != null && arguments[arguments.length - 1] instanceof ByteBuffer packet) {
+                    TransportKind kind = method.getName().equals("sendUdp") ? TransportKind.UDP : TransportKind.TCP;
+                    ByteBuffer later = rewrite(read(cipher.decrypt(kind, packet)), versions);
+                    arguments[arguments.length - 1] = cipher.encrypt(kind, later);
+                }
+                return method.invoke(sockets, arguments);
+            };
+            return (Transport) Proxy.newProxyInstance(
+                    Transport.class.getClassLoader(), new Class<?>[] {Transport.class}, rewriting);
         };
     }
 
@@ -191,9 +169,7 @@ class MixedReleasesTest {
         PacketWriter writer = new PacketWriter(CLUSTER, 1400);
         writer.begin(
                 new Packet.Header(version, versions, packet.sender(), packet.targetGeneration()),
-                packet.message() instanceof Message.Gossip
-                        ? new Message.Unknown()
-                        : packet.message());
+                packet.message() instanceof Message.Gossip ? new Message.Unknown() : packet.message());
         writer.add(new byte[] {(byte) 200, 2, -1, -1}); // a new rumor
         for (var rumor : packet.rumors()) {
             byte[] bytes = RumorCodec.encode(rumor);
@@ -214,12 +190,8 @@ class MixedReleasesTest {
     }
 
     private RunningNode start(String key, Network network, String... seeds) {
-        return nodes.add(
-                RunningNode.start(
-                        config(key).seeds(seeds),
-                        List.of(),
-                        network,
-                        new IncompatiblePeerLogger(log::add, System::nanoTime)));
+        return nodes.add(RunningNode.start(
+                config(key).seeds(seeds), List.of(), network, new IncompatiblePeerLogger(log::add, System::nanoTime)));
     }
 
     private static NodeConfig config(String key) {

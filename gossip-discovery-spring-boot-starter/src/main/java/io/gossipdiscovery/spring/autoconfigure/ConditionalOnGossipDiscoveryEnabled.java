@@ -1,12 +1,11 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 
 /**
  * Matches unless {@code gossip.discovery.enabled} or {@code spring.cloud.discovery.enabled} is

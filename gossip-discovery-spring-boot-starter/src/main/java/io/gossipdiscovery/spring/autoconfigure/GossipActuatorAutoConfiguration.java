@@ -17,7 +17,6 @@ import io.gossipdiscovery.spring.internal.registration.GossipPauseHandler;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.spi.StatusOverride;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.info.ConditionalOnEnabledInfoContributor;
@@ -118,9 +117,7 @@ public final class GossipActuatorAutoConfiguration {
         @ConditionalOnMissingBean(name = "readinessStateHealthIndicator")
         @Conditional(OnReadySeedsCondition.class)
         JoinReadinessIndicator readinessStateHealthIndicator(
-                ApplicationAvailability availability,
-                StartupJoin join,
-                ObjectProvider<HealthEndpointGroups> groups) {
+                ApplicationAvailability availability, StartupJoin join, ObjectProvider<HealthEndpointGroups> groups) {
             return new JoinReadinessIndicator(availability, join, groups);
         }
     }

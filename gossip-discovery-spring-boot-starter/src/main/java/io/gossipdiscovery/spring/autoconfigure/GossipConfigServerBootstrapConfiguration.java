@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.configserver.ConfigServerLookup;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
-
+import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -14,8 +14,6 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
 import org.springframework.core.env.Environment;
-
-import java.util.List;
 
 /** Lets Spring Cloud's bootstrap context find the Config Server by gossip. */
 @Configuration(proxyBeanMethods = false)
@@ -31,22 +29,15 @@ final class GossipConfigServerBootstrapConfiguration {
     @Bean("gossip.configServerLookup")
     @Primary
     ConfigServerLookup gossipConfigServerLookup(
-            Environment environment,
-            ObjectProvider<Function> functions,
-            ObjectProvider<DiscoveryClient> client) {
+            Environment environment, ObjectProvider<Function> functions, ObjectProvider<DiscoveryClient> client) {
         return new ConfigServerLookup(
                 () -> GossipDiscoveryProperties.current(environment),
-                service ->
-                        functions.stream()
-                                .filter(function -> !(function instanceof ConfigServerLookup))
-                                .findFirst()
-                                .map(function -> function.apply(service))
-                                .or(
-                                        () ->
-                                                client.stream()
-                                                        .findFirst()
-                                                        .map(it -> it.getInstances(service)))
-                                .orElse(List.of()));
+                service -> functions.stream()
+                        .filter(function -> !(function instanceof ConfigServerLookup))
+                        .findFirst()
+                        .map(function -> function.apply(service))
+                        .or(() -> client.stream().findFirst().map(it -> it.getInstances(service)))
+                        .orElse(List.of()));
     }
 
     static final class OnGossipOrFallback extends AnyNestedCondition {

@@ -30,7 +30,8 @@ import io.gossipdiscovery.spring.internal.registration.UnlistedWarning;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.gossipdiscovery.spring.registration.RegistrationCustomizer;
 import io.gossipdiscovery.spring.spi.MonitoredInstances;
-
+import java.time.Duration;
+import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
@@ -59,9 +60,6 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
-import java.time.Duration;
-import java.util.List;
-
 /**
  * Configures the node, service registration and the discovery client. A child application context
  * uses the node of its parent.
@@ -89,10 +87,8 @@ public final class GossipDiscoveryAutoConfiguration {
 
     @Bean("gossip.nodeConfigFactory")
     @ConditionalOnMissingBean
-    NodeConfigFactory gossipNodeConfigFactory(
-            Environment environment, ObjectProvider<InetUtilsProperties> inetUtils) {
-        return new NodeConfigFactory(
-                environment, inetUtils.getIfAvailable(InetUtilsProperties::new));
+    NodeConfigFactory gossipNodeConfigFactory(Environment environment, ObjectProvider<InetUtilsProperties> inetUtils) {
+        return new NodeConfigFactory(environment, inetUtils.getIfAvailable(InetUtilsProperties::new));
     }
 
     @Bean("gossip.config")
@@ -120,13 +116,9 @@ public final class GossipDiscoveryAutoConfiguration {
         SeedSource[] moreSeeds = seeds.orderedStream().toArray(SeedSource[]::new);
         NodeStarter starter = starters.getIfAvailable(() -> NodeStarter.SOCKETS);
         return new NodeLifecycle(
-                config,
-                properties.shutdown().grace(),
-                properties.join().waitingTime(),
-                first -> {
+                config, properties.shutdown().grace(), properties.join().waitingTime(), first -> {
                     RunningNode node = starter.start(configs.next(first), moreSeeds);
-                    node.diagnostics()
-                            .setApplication(environment.getProperty("spring.application.name", ""));
+                    node.diagnostics().setApplication(environment.getProperty("spring.application.name", ""));
                     return node;
                 });
     }
@@ -144,27 +136,21 @@ public final class GossipDiscoveryAutoConfiguration {
     @Bean
     @Fallback
     @ConditionalOnMissingBean
-    @ConditionalOnProperty(
-            name = "spring.cloud.service-registry.enabled",
-            havingValue = "true",
-            matchIfMissing = true)
+    @ConditionalOnProperty(name = "spring.cloud.service-registry.enabled", havingValue = "true", matchIfMissing = true)
     GossipServiceRegistry gossipServiceRegistry(NodeLifecycle node) {
         return new GossipServiceRegistry(node);
     }
 
     @Bean("gossip.drain")
     @ConditionalOnMissingBean
-    ShutdownDrain gossipDrain(
-            NodeLifecycle node, GossipDiscoveryProperties properties, Environment environment) {
+    ShutdownDrain gossipDrain(NodeLifecycle node, GossipDiscoveryProperties properties, Environment environment) {
         return new ShutdownDrain(node, properties.shutdown().drain(), environment, null);
     }
 
     @Bean("gossip.ownInstance")
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     OwnInstance gossipOwnInstance(
-            ApplicationContext context,
-            NodeLifecycle node,
-            ObjectProvider<RegistrationCustomizer> customizers) {
+            ApplicationContext context, NodeLifecycle node, ObjectProvider<RegistrationCustomizer> customizers) {
         return new OwnInstance(context, node, () -> customizers.orderedStream().toList());
     }
 
@@ -176,17 +162,11 @@ public final class GossipDiscoveryAutoConfiguration {
     @Fallback
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     @ConditionalOnProperty(
-            name = {
-                "spring.cloud.service-registry.enabled",
-                "spring.cloud.service-registry.auto-registration.enabled"
-            },
+            name = {"spring.cloud.service-registry.enabled", "spring.cloud.service-registry.auto-registration.enabled"},
             havingValue = "true",
             matchIfMissing = true)
     GossipRegistration gossipRegistration(
-            GossipDiscoveryProperties properties,
-            OwnInstance own,
-            NodeLifecycle node,
-            ApplicationContext context) {
+            GossipDiscoveryProperties properties, OwnInstance own, NodeLifecycle node, ApplicationContext context) {
         if (context.getBeanNamesForType(GossipAutoServiceRegistration.class).length == 0) {
             return own.createUnregistered(properties);
         }
@@ -244,10 +224,7 @@ public final class GossipDiscoveryAutoConfiguration {
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     MissingModuleCheck gossipMissingModuleCheck(ApplicationContext context) {
         return new MissingModuleCheck(
-                context,
-                AutoConfigurationPackages.has(context)
-                        ? AutoConfigurationPackages.get(context)
-                        : List.of());
+                context, AutoConfigurationPackages.has(context) ? AutoConfigurationPackages.get(context) : List.of());
     }
 
     @Bean("gossip.feature")
@@ -263,9 +240,7 @@ public final class GossipDiscoveryAutoConfiguration {
             havingValue = "true",
             matchIfMissing = true)
     GossipDiscoveryClient gossipDiscoveryClient(
-            NodeLifecycle node,
-            GossipDiscoveryProperties properties,
-            ObjectProvider<InstanceFilter> filters) {
+            NodeLifecycle node, GossipDiscoveryProperties properties, ObjectProvider<InstanceFilter> filters) {
         return new GossipDiscoveryClient(
                 node, properties.order(), filters.orderedStream().toList());
     }
@@ -277,13 +252,8 @@ public final class GossipDiscoveryAutoConfiguration {
             GossipDiscoveryProperties properties,
             ObjectProvider<GossipDiscoveryClient> client,
             ObjectProvider<InstanceFilter> filters) {
-        return new ApplicationRouting(
-                client.getIfUnique(
-                        () ->
-                                new GossipDiscoveryClient(
-                                        node,
-                                        properties.order(),
-                                        filters.orderedStream().toList())));
+        return new ApplicationRouting(client.getIfUnique(() -> new GossipDiscoveryClient(
+                node, properties.order(), filters.orderedStream().toList())));
     }
 
     @Bean("gossip.monitoredInstances")
@@ -294,16 +264,11 @@ public final class GossipDiscoveryAutoConfiguration {
 
     @Bean("gossip.discoveryEvents")
     @ConditionalOnMissingBean
-    ChangePublisher gossipDiscoveryEvents(
-            NodeLifecycle node, ApplicationContext context, ApplicationRouting routing) {
+    ChangePublisher gossipDiscoveryEvents(NodeLifecycle node, ApplicationContext context, ApplicationRouting routing) {
         // During a pause, Spring Boot Admin would report an instance that has stopped as offline.
-        boolean isAdmin =
-                ClassUtils.isPresent(MissingModuleCheck.ADMIN_LISTENER, context.getClassLoader());
+        boolean isAdmin = ClassUtils.isPresent(MissingModuleCheck.ADMIN_LISTENER, context.getClassLoader());
         return new ChangePublisher(
-                node,
-                context,
-                routing.router(),
-                isAdmin ? Duration.ZERO : ChangePublisher.HEARTBEAT_PAUSE);
+                node, context, routing.router(), isAdmin ? Duration.ZERO : ChangePublisher.HEARTBEAT_PAUSE);
     }
 
     /**
@@ -318,14 +283,12 @@ public final class GossipDiscoveryAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(
-            name = "org.springframework.cloud.context.environment.EnvironmentChangeEvent")
+    @ConditionalOnClass(name = "org.springframework.cloud.context.environment.EnvironmentChangeEvent")
     static class RefreshConfiguration {
         @Bean("gossip.propertiesRefreshListener")
         @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
         PropertiesRefreshListener gossipPropertiesRefreshListener(
-                ObjectProvider<GossipAutoServiceRegistration> registration,
-                Environment environment) {
+                ObjectProvider<GossipAutoServiceRegistration> registration, Environment environment) {
             return new PropertiesRefreshListener(registration.getIfAvailable(), environment);
         }
     }

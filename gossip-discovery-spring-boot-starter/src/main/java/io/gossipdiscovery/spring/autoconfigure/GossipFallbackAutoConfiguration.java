@@ -8,7 +8,6 @@ import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.internal.registration.OwnInstance;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -42,10 +41,7 @@ import org.springframework.core.env.Environment;
         // Runs later, so that Spring Cloud sees no registry. It then omits the endpoint
         // serviceregistry, which would accept a status that has no effect.
         after = ServiceRegistryAutoConfiguration.class,
-        before = {
-            CommonsClientAutoConfiguration.class,
-            ReactiveCommonsClientAutoConfiguration.class
-        })
+        before = {CommonsClientAutoConfiguration.class, ReactiveCommonsClientAutoConfiguration.class})
 @ConditionalOnDiscoveryEnabled
 @Conditional(OnOnlyFallbackCondition.class)
 public final class GossipFallbackAutoConfiguration {
@@ -66,17 +62,15 @@ public final class GossipFallbackAutoConfiguration {
     @Bean("gossip.switchedOffNode")
     @ConditionalOnMissingBean(GossipNode.class)
     SwitchedOffNode gossipSwitchedOffNode(Environment environment) {
-        return new SwitchedOffNode(
-                Binder.get(environment)
-                        .bind("gossip.discovery.cluster", String.class)
-                        .orElse("default"));
+        return new SwitchedOffNode(Binder.get(environment)
+                .bind("gossip.discovery.cluster", String.class)
+                .orElse("default"));
     }
 
     @Bean
     @Fallback
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-    GossipRegistration gossipRegistration(
-            ApplicationContext context, GossipServiceRegistry registry) {
+    GossipRegistration gossipRegistration(ApplicationContext context, GossipServiceRegistry registry) {
         GossipRegistration registration = OwnInstance.withoutNode(context);
         registry.register(registration); // so that the application can still set its status
         return registration;
@@ -102,8 +96,7 @@ public final class GossipFallbackAutoConfiguration {
     static class Reactive {
         @Bean("gossip.reactiveFallbackDiscoveryClient")
         @ConditionalOnMissingBean
-        GossipReactiveDiscoveryClient gossipReactiveFallbackDiscoveryClient(
-                FallbackDiscoveryClient client) {
+        GossipReactiveDiscoveryClient gossipReactiveFallbackDiscoveryClient(FallbackDiscoveryClient client) {
             return new GossipReactiveDiscoveryClient(client);
         }
     }

@@ -1,14 +1,12 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import feign.Capability;
-
 import io.gossipdiscovery.spring.internal.loadbalancer.CallHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.ClientRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.FeignCallHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingFeignCapability;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingLoadBalancerClient;
-
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;

@@ -7,7 +7,6 @@ import io.gossipdiscovery.spring.internal.lane.Lanes;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -38,8 +37,7 @@ public final class GossipLaneAutoConfiguration {
             ApplicationRouting routing,
             GossipDiscoveryProperties properties,
             Environment environment) {
-        return new Lanes(
-                node, routing, properties, environment.getProperty("spring.application.name", ""));
+        return new Lanes(node, routing, properties, environment.getProperty("spring.application.name", ""));
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -57,8 +55,7 @@ public final class GossipLaneAutoConfiguration {
     static class WebFlux {
         @Bean("gossip.webFluxLaneHeaderFilter")
         @ConditionalOnMissingBean
-        LaneHeaderFilters.ForWebFlux gossipWebFluxLaneHeaderFilter(
-                Lanes lanes, ApplicationContext context) {
+        LaneHeaderFilters.ForWebFlux gossipWebFluxLaneHeaderFilter(Lanes lanes, ApplicationContext context) {
             return new LaneHeaderFilters.ForWebFlux(lanes, context);
         }
     }
@@ -68,8 +65,7 @@ public final class GossipLaneAutoConfiguration {
     static class CircuitBreakers {
         @Bean("gossip.circuitBreakerIsolation")
         static CircuitBreakerIsolation gossipCircuitBreakerIsolation(Environment environment) {
-            return new CircuitBreakerIsolation(
-                    environment.containsProperty("gossip.discovery.lane"));
+            return new CircuitBreakerIsolation(environment.containsProperty("gossip.discovery.lane"));
         }
     }
 }

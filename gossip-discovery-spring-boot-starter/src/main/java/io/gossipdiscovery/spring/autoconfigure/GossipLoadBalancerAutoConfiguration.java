@@ -10,7 +10,6 @@ import io.gossipdiscovery.spring.internal.loadbalancer.RetryingLoadBalancerClien
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -48,12 +47,8 @@ public final class GossipLoadBalancerAutoConfiguration {
      */
     @Bean("gossip.clientRetry")
     @ConditionalOnMissingBean
-    @ConditionalOnProperty(
-            name = "gossip.discovery.load-balancer.retry",
-            havingValue = "true",
-            matchIfMissing = true)
-    ClientRetry clientRetry(
-            GossipDiscoveryProperties properties, LoadBalancerClientsProperties springProperties) {
+    @ConditionalOnProperty(name = "gossip.discovery.load-balancer.retry", havingValue = "true", matchIfMissing = true)
+    ClientRetry clientRetry(GossipDiscoveryProperties properties, LoadBalancerClientsProperties springProperties) {
         return new ClientRetry(RetrySwitch.of(properties.loadBalancer().retry(), springProperties));
     }
 

@@ -19,7 +19,7 @@ import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
-
+import java.util.Objects;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -35,8 +35,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
 import org.springframework.core.env.Environment;
-
-import java.util.Objects;
 
 /**
  * Configures the child context that Spring Cloud LoadBalancer creates for each called service. Its
@@ -80,8 +78,7 @@ public final class GossipLoadBalancerClientConfiguration {
     @Bean("gossip.callableReactiveDiscoveryClient")
     @Primary
     @ConditionalOnBean(ReactiveDiscoveryClient.class)
-    ReactiveDiscoveryClient callableReactiveDiscoveryClient(
-            ApplicationContext context, InstanceLookup lookup) {
+    ReactiveDiscoveryClient callableReactiveDiscoveryClient(ApplicationContext context, InstanceLookup lookup) {
         return lookup.wrap(parentOf(context).getBean(ReactiveDiscoveryClient.class));
     }
 
@@ -131,10 +128,7 @@ public final class GossipLoadBalancerClientConfiguration {
         @Bean("gossip.calledServiceMeters")
         @ConditionalOnBean({GossipMeters.class, MeterRegistry.class, DiscoveryClient.class})
         MeterBinder calledServiceMeters(
-                GossipMeters meters,
-                MeterRegistry registry,
-                DiscoveryClient client,
-                ServiceBalancer balancer) {
+                GossipMeters meters, MeterRegistry registry, DiscoveryClient client, ServiceBalancer balancer) {
             // Spring Boot applies only the binders of the application's own context.
             MeterBinder binder = meters.ofCalledService(balancer, client);
             binder.bindTo(registry);
@@ -147,7 +141,6 @@ public final class GossipLoadBalancerClientConfiguration {
     }
 
     private static ApplicationContext parentOf(ApplicationContext context) {
-        return Objects.requireNonNull(
-                context.getParent(), "the load balancer's context has a parent");
+        return Objects.requireNonNull(context.getParent(), "the load balancer's context has a parent");
     }
 }

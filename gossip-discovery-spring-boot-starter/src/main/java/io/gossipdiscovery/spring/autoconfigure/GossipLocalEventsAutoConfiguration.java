@@ -4,7 +4,6 @@ import io.gossipdiscovery.spring.events.GossipEvents;
 import io.gossipdiscovery.spring.events.QueryHandler;
 import io.gossipdiscovery.spring.internal.events.LocalEvents;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -22,8 +21,7 @@ public final class GossipLocalEventsAutoConfiguration {
 
     @Bean("gossip.events")
     @ConditionalOnMissingBean
-    GossipEvents gossipEvents(
-            ApplicationEventPublisher listeners, ObjectProvider<QueryHandler<?>> handlers) {
+    GossipEvents gossipEvents(ApplicationEventPublisher listeners, ObjectProvider<QueryHandler<?>> handlers) {
         return new LocalEvents(listeners, () -> handlers.orderedStream().iterator());
     }
 }

@@ -4,7 +4,6 @@ import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.binder.MeterBinder;
-
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -25,7 +24,6 @@ public final class GossipMetricsAutoConfiguration {
     @Bean("gossip.meters")
     @ConditionalOnMissingBean
     GossipMeters gossipMeters(NodeLifecycle node, Environment environment) {
-        return new GossipMeters(
-                node, environment.getProperty("spring.application.name", "application"));
+        return new GossipMeters(node, environment.getProperty("spring.application.name", "application"));
     }
 }

@@ -5,7 +5,6 @@ import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.MvcGatewayCallHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingLoadBalancerClient;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryingMvcGateway;
-
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -24,8 +23,7 @@ import org.springframework.context.annotation.Primary;
  */
 @AutoConfiguration(
         after = GossipLoadBalancerAutoConfiguration.class,
-        afterName =
-                "org.springframework.cloud.gateway.server.mvc.GatewayServerMvcAutoConfiguration")
+        afterName = "org.springframework.cloud.gateway.server.mvc.GatewayServerMvcAutoConfiguration")
 @ConditionalOnClass(name = "org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange")
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @ConditionalOnBean(ConnectionCheck.class)

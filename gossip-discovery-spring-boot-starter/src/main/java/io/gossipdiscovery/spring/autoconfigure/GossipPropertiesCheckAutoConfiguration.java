@@ -4,7 +4,6 @@ import io.gossipdiscovery.spring.internal.lane.OtherRegistryCheck;
 import io.gossipdiscovery.spring.internal.properties.FrozenSwitches;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.UnknownPropertiesCheck;
-
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.support.BeanDefinitionBuilder;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -46,8 +45,7 @@ public final class GossipPropertiesCheckAutoConfiguration {
     /** Puts the switches into a bean definition, where processing ahead of time preserves them. */
     record SwitchesRegistrar(Environment environment) implements ImportBeanDefinitionRegistrar {
         @Override
-        public void registerBeanDefinitions(
-                AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
+        public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
             if (!SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING)) {
                 return;
             }

@@ -12,7 +12,6 @@ import io.gossipdiscovery.spring.internal.loadbalancer.ShadowedRouteWarning;
 import io.gossipdiscovery.spring.internal.loadbalancer.SpringRetryWebClientFilter;
 import io.gossipdiscovery.spring.internal.loadbalancer.WebFluxGatewayFilter;
 import io.gossipdiscovery.spring.node.GossipNode;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -33,7 +32,6 @@ import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.reactive.function.client.WebClient;
-
 import reactor.core.publisher.Flux;
 
 /**
@@ -42,14 +40,8 @@ import reactor.core.publisher.Flux;
  * @since 0.1.0
  */
 @AutoConfiguration(
-        after = {
-            GossipLoadBalancerAutoConfiguration.class,
-            ReactiveCompositeDiscoveryClientAutoConfiguration.class
-        },
-        before = {
-            ReactiveCommonsClientAutoConfiguration.class,
-            ReactorLoadBalancerClientAutoConfiguration.class
-        })
+        after = {GossipLoadBalancerAutoConfiguration.class, ReactiveCompositeDiscoveryClientAutoConfiguration.class},
+        before = {ReactiveCommonsClientAutoConfiguration.class, ReactorLoadBalancerClientAutoConfiguration.class})
 @ConditionalOnClass({Flux.class, WebClient.class})
 @ConditionalOnBean(GossipNode.class)
 @ConditionalOnGossipDiscoveryEnabled
@@ -81,16 +73,11 @@ public final class GossipReactiveAutoConfiguration {
                 CallHeaders.ForWebClient headers,
                 ObjectProvider<ClientRetry> clientRetry) {
             return new RetryingWebClientFilter(
-                    loadBalancers,
-                    transformers.orderedStream().toList(),
-                    headers,
-                    clientRetry.getIfAvailable());
+                    loadBalancers, transformers.orderedStream().toList(), headers, clientRetry.getIfAvailable());
         }
 
         @Bean("gossip.springRetryWebClientFilter")
-        @ConditionalOnProperty(
-                name = "spring.cloud.loadbalancer.retry.enabled",
-                havingValue = "true")
+        @ConditionalOnProperty(name = "spring.cloud.loadbalancer.retry.enabled", havingValue = "true")
         @ConditionalOnMissingBean(LoadBalancedExchangeFilterFunction.class)
         SpringRetryWebClientFilter springRetryWebClientFilter(
                 LoadBalancerRetryPolicy.Factory policies,
@@ -128,8 +115,7 @@ public final class GossipReactiveAutoConfiguration {
         @Bean("gossip.shadowedRouteWarning")
         @ConditionalOnMissingBean
         ShadowedRouteWarning gossipShadowedRouteWarning(
-                ObjectProvider<RouteLocator> routes,
-                ObjectProvider<DiscoveryLocatorProperties> locator) {
+                ObjectProvider<RouteLocator> routes, ObjectProvider<DiscoveryLocatorProperties> locator) {
             return new ShadowedRouteWarning(routes, locator);
         }
 

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
-
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
@@ -13,8 +12,7 @@ import org.springframework.util.StringUtils;
 final class OnOnlyFallbackCondition extends SpringBootCondition {
 
     @Override
-    public ConditionOutcome getMatchOutcome(
-            ConditionContext context, AnnotatedTypeMetadata metadata) {
+    public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
         Environment environment = context.getEnvironment();
         return new ConditionOutcome(
                 !environment.getProperty("gossip.discovery.enabled", Boolean.class, true)

@@ -1,12 +1,11 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
+import java.util.List;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
-
-import java.util.List;
 
 /**
  * Matches if {@code gossip.discovery.join.ready-seeds} has at least one entry, whether

@@ -7,15 +7,13 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.discovery.LazyCopyList;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
-
-import java.util.List;
-import java.util.function.Predicate;
 
 /**
  * Looks up service instances in the node's catalog, and returns those that are on the {@linkplain
@@ -53,10 +51,7 @@ public class GossipDiscoveryClient implements DiscoveryClient {
         this.node = node;
         this.order = order;
         List<InstanceFilter> all = List.copyOf(filters);
-        this.filter =
-                instance ->
-                        all.stream()
-                                .allMatch(it -> isWanted(it, new GossipServiceInstance(instance)));
+        this.filter = instance -> all.stream().allMatch(it -> isWanted(it, new GossipServiceInstance(instance)));
         this.listing = Router.create().withFilter(filter).withInstancesWithoutPort();
     }
 
@@ -82,8 +77,7 @@ public class GossipDiscoveryClient implements DiscoveryClient {
     /** Returns the service's instances in a new list, which the caller may sort or change. */
     @Override
     public List<ServiceInstance> getInstances(String serviceId) {
-        return new LazyCopyList<>(
-                instances.of(serviceId, listing.select(node.awaitCatalog(serviceId), serviceId)));
+        return new LazyCopyList<>(instances.of(serviceId, listing.select(node.awaitCatalog(serviceId), serviceId)));
     }
 
     /** Returns the sorted names of the services that have live, dead or remote instances. */
@@ -111,10 +105,7 @@ public class GossipDiscoveryClient implements DiscoveryClient {
         try {
             return filter.isWanted(instance);
         } catch (RuntimeException e) {
-            log.warn(
-                    "Ignored {}, because an InstanceFilter failed: {}",
-                    instance,
-                    TextSanitizer.of(e));
+            log.warn("Ignored {}, because an InstanceFilter failed: {}", instance, TextSanitizer.of(e));
             log.debug("{} failed for {}", filter, instance, e);
             return false;
         }

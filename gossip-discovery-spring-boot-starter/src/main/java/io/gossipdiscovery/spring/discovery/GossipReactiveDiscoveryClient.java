@@ -1,17 +1,14 @@
 package io.gossipdiscovery.spring.discovery;
 
 import io.gossipdiscovery.spring.internal.node.InitialViewWaiter;
-
+import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
-
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
-
-import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * Adapts a {@link GossipDiscoveryClient} to Spring Cloud's reactive API.
@@ -53,13 +50,9 @@ public class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
     }
 
     private <T> Flux<T> lookUp(@Nullable String service, Supplier<List<T>> answer) {
-        return Flux.defer(
-                () ->
-                        client.isReady(service)
-                                ? Flux.fromIterable(answer.get())
-                                : whenReady(service)
-                                        .publishOn(Schedulers.boundedElastic())
-                                        .flatMapIterable(any -> answer.get()));
+        return Flux.defer(() -> client.isReady(service)
+                ? Flux.fromIterable(answer.get())
+                : whenReady(service).publishOn(Schedulers.boundedElastic()).flatMapIterable(any -> answer.get()));
     }
 
     /**

@@ -4,14 +4,12 @@ import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.discovery.SpringMetadata;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.client.ServiceInstance;
-
 import java.net.URI;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Adapts an {@link Instance} to Spring Cloud's {@link ServiceInstance}.
@@ -35,7 +33,8 @@ public final class GossipServiceInstance implements ServiceInstance {
      * {@code a--west}. An {@link InstanceFilter} sees neither this key nor the suffix, because both
      * are added after filtering.
      */
-    @UnstableApi public static final String SITE = ClientView.SITE;
+    @UnstableApi
+    public static final String SITE = ClientView.SITE;
 
     private final Instance instance;
     private final String serviceId;
@@ -66,8 +65,7 @@ public final class GossipServiceInstance implements ServiceInstance {
         this.instance = instance;
         this.serviceId = view.service();
         this.instanceId = view.id();
-        this.host =
-                instance.host().indexOf(':') >= 0 ? "[" + instance.host() + "]" : instance.host();
+        this.host = instance.host().indexOf(':') >= 0 ? "[" + instance.host() + "]" : instance.host();
         this.registered = view.metadata();
         this.metadata = new ConcurrentSkipListMap<>(SpringMetadata.harmless(registered));
         if (!instance.version().isEmpty()) {

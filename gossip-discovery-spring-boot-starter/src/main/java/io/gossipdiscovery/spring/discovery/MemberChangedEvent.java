@@ -2,7 +2,6 @@ package io.gossipdiscovery.spring.discovery;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Member;
-
 import org.jspecify.annotations.Nullable;
 
 /**

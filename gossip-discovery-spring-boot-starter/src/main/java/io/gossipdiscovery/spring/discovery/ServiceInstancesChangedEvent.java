@@ -1,8 +1,7 @@
 package io.gossipdiscovery.spring.discovery;
 
-import org.springframework.cloud.client.ServiceInstance;
-
 import java.util.List;
+import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Published when the result of {@code DiscoveryClient.getInstances} changes for a service that
@@ -15,5 +14,4 @@ import java.util.List;
  * @param after current instances; empty if callers can use none
  * @since 0.1.0
  */
-public record ServiceInstancesChangedEvent(
-        String service, List<ServiceInstance> before, List<ServiceInstance> after) {}
+public record ServiceInstancesChangedEvent(String service, List<ServiceInstance> before, List<ServiceInstance> after) {}

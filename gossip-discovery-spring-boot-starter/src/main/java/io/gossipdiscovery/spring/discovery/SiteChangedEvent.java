@@ -2,7 +2,6 @@ package io.gossipdiscovery.spring.discovery;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.catalog.Site;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,4 +15,5 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 @UnstableApi
-public record SiteChangedEvent(String name, @Nullable Site before, @Nullable Site after) {}
+public record SiteChangedEvent(
+        String name, @Nullable Site before, @Nullable Site after) {}

@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.events;
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.model.NodeId;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.events;
 
 import io.gossipdiscovery.annotation.UnstableApi;
-
 import java.util.Objects;
 import java.util.function.Function;
 

@@ -4,11 +4,9 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.config.StartFailedException;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The bean that gives a Spring application access to its node.

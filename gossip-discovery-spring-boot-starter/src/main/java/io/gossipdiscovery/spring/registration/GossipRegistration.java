@@ -2,11 +2,9 @@ package io.gossipdiscovery.spring.registration;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.registration.RegistrationState;
-
-import org.springframework.cloud.client.serviceregistry.Registration;
-
 import java.net.URI;
 import java.util.Map;
+import org.springframework.cloud.client.serviceregistry.Registration;
 
 /**
  * A service instance that this application registers. Until the web server has started, the

@@ -2,7 +2,6 @@ package io.gossipdiscovery.spring.spi;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Instance;
-
 import java.util.List;
 
 /**

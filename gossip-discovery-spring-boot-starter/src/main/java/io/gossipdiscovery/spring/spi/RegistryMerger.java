@@ -2,17 +2,14 @@ package io.gossipdiscovery.spring.spi;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.routing.Candidate;
-
-import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
-
-import reactor.core.publisher.Mono;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import reactor.core.publisher.Mono;
 
 /**
  * Merges the instances from another registry, such as Eureka, with those discovered through gossip.

@@ -7,7 +7,9 @@ import io.gossipdiscovery.spring.internal.actuator.ExplanationDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -23,20 +25,16 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.aot.ContextAotProcessor;
 import org.springframework.context.support.GenericApplicationContext;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-
 /**
  * Processes an application with the starter ahead of time and checks the result. The sample shows
  * that the generated code runs: {@code ./dev aot}.
  */
 @Tag("slow")
 class AheadOfTimeTest {
-    @TempDir Path generated;
+    @TempDir
+    Path generated;
 
-    private final AnnotationConfigApplicationContext context =
-            new AnnotationConfigApplicationContext();
+    private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
     private RuntimeHints hints = new RuntimeHints();
 
     @BeforeEach
@@ -57,8 +55,7 @@ class AheadOfTimeTest {
 
     @Test
     void processingStartsNoNode() {
-        assertThat(context.getBeanFactory().getSingletonNames())
-                .doesNotContain("gossip.node", "gossipDiscoveryClient");
+        assertThat(context.getBeanFactory().getSingletonNames()).doesNotContain("gossip.node", "gossipDiscoveryClient");
         assertThat(context.getBeanFactory().getBeanNamesForType(GossipNode.class, true, false))
                 .containsExactly("gossip.node");
     }
@@ -68,22 +65,18 @@ class AheadOfTimeTest {
         ReflectionHintsPredicates reflection = RuntimeHintsPredicates.reflection();
 
         for (Class<?> bound :
-                new Class<?>[] {
-                    GossipDiscoveryProperties.Probe.class,
-                    GossipDiscoveryProperties.LoadBalancer.class
-                }) {
+                new Class<?>[] {GossipDiscoveryProperties.Probe.class, GossipDiscoveryProperties.LoadBalancer.class}) {
             assertThat(reflection.onConstructorInvocation(bound.getDeclaredConstructors()[0]))
                     .as("constructor of %s", bound)
                     .accepts(hints);
         }
-        assertThat(reflection.onMethodInvocation(GossipEndpoint.class, "explain")).accepts(hints);
+        assertThat(reflection.onMethodInvocation(GossipEndpoint.class, "explain"))
+                .accepts(hints);
         assertThat(reflection.onMethodInvocation(ExplanationDescriptor.class, "steps"))
                 .accepts(hints);
         assertThat(reflection.onMethodInvocation(ClusterDescriptor.class, "members"))
                 .accepts(hints);
-        assertThat(
-                        reflection.onMethodInvocation(
-                                ClusterDescriptor.MemberDescriptor.class, "status"))
+        assertThat(reflection.onMethodInvocation(ClusterDescriptor.MemberDescriptor.class, "status"))
                 .accepts(hints);
     }
 
@@ -112,9 +105,7 @@ class AheadOfTimeTest {
     void hintsForNativeImagesCoverTheDnsProviderOfSrvSeeds() throws ReflectiveOperationException {
         Class<?> provider = Class.forName("com.sun.jndi.url.dns.dnsURLContextFactory");
 
-        assertThat(
-                        RuntimeHintsPredicates.reflection()
-                                .onConstructorInvocation(provider.getConstructor()))
+        assertThat(RuntimeHintsPredicates.reflection().onConstructorInvocation(provider.getConstructor()))
                 .accepts(hints);
     }
 

@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.spring.Applications;
-
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -14,9 +13,7 @@ class BeanNamesTest {
     void anApplicationCanUseTheObviousNames() {
         try (Applications applications = new Applications()) {
             var shop =
-                    applications.start(
-                            "shop",
-                            new Class<?>[] {Applications.WebApplication.class, GossipConfig.class});
+                    applications.start("shop", new Class<?>[] {Applications.WebApplication.class, GossipConfig.class});
 
             assertThat(Applications.call(shop, "shop")).isEqualTo(Applications.port(shop));
         }

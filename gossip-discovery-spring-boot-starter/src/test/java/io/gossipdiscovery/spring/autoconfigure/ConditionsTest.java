@@ -23,7 +23,10 @@ import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistra
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.micrometer.core.instrument.binder.MeterBinder;
-
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,29 +53,21 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.reactive.function.client.WebClient;
-
 import reactor.core.publisher.Flux;
-
-import java.time.Duration;
-import java.util.List;
-import java.util.UUID;
-import java.util.stream.Stream;
 
 /** Which beans exist for which properties and libraries. */
 class ConditionsTest {
-    private static final List<String> ORIGINS =
-            List.of(
-                    "io.gossipdiscovery.",
-                    "org.springframework.cloud.client.",
-                    "org.springframework.cloud.commons.",
-                    "org.springframework.cloud.loadbalancer.config.Load");
+    private static final List<String> ORIGINS = List.of(
+            "io.gossipdiscovery.",
+            "org.springframework.cloud.client.",
+            "org.springframework.cloud.commons.",
+            "org.springframework.cloud.loadbalancer.config.Load");
 
     private static final AutoConfigurations AUTO_CONFIGURATIONS =
-            AutoConfigurations.of(
-                    ImportCandidates.load(AutoConfiguration.class, null).getCandidates().stream()
-                            .filter(name -> ORIGINS.stream().anyMatch(name::startsWith))
-                            .map(name -> ClassUtils.resolveClassName(name, null))
-                            .toArray(Class<?>[]::new));
+            AutoConfigurations.of(ImportCandidates.load(AutoConfiguration.class, null).getCandidates().stream()
+                    .filter(name -> ORIGINS.stream().anyMatch(name::startsWith))
+                    .map(name -> ClassUtils.resolveClassName(name, null))
+                    .toArray(Class<?>[]::new));
 
     private static final String[] DEFAULTS = {
         "spring.application.name=shop",
@@ -84,34 +79,30 @@ class ConditionsTest {
         "management.endpoints.web.exposure.include=*"
     };
 
-    private final ApplicationContextRunner plain =
-            new ApplicationContextRunner()
-                    .withConfiguration(AUTO_CONFIGURATIONS)
-                    .withPropertyValues(DEFAULTS);
+    private final ApplicationContextRunner plain = new ApplicationContextRunner()
+            .withConfiguration(AUTO_CONFIGURATIONS)
+            .withPropertyValues(DEFAULTS);
 
-    private final WebApplicationContextRunner web =
-            new WebApplicationContextRunner()
-                    .withConfiguration(AUTO_CONFIGURATIONS)
-                    .withPropertyValues(DEFAULTS);
+    private final WebApplicationContextRunner web = new WebApplicationContextRunner()
+            .withConfiguration(AUTO_CONFIGURATIONS)
+            .withPropertyValues(DEFAULTS);
 
     @Test
     void aWebApplicationHasEverything() {
-        web.run(
-                context ->
-                        assertThat(context)
-                                .hasNotFailed()
-                                .hasSingleBean(NodeLifecycle.class)
-                                .hasSingleBean(GossipDiscoveryClient.class)
-                                .hasSingleBean(GossipReactiveDiscoveryClient.class)
-                                .hasSingleBean(ChangePublisher.class)
-                                .hasSingleBean(GossipServiceRegistry.class)
-                                .hasSingleBean(GossipRegistration.class)
-                                .hasSingleBean(GossipAutoServiceRegistration.class)
-                                .hasSingleBean(ConnectionCheck.class)
-                                .hasSingleBean(GossipHealthIndicator.class)
-                                .hasSingleBean(GossipEndpoint.class)
-                                .hasSingleBean(GossipInfoContributor.class)
-                                .doesNotHaveBean("gossip.discoveryReady"));
+        web.run(context -> assertThat(context)
+                .hasNotFailed()
+                .hasSingleBean(NodeLifecycle.class)
+                .hasSingleBean(GossipDiscoveryClient.class)
+                .hasSingleBean(GossipReactiveDiscoveryClient.class)
+                .hasSingleBean(ChangePublisher.class)
+                .hasSingleBean(GossipServiceRegistry.class)
+                .hasSingleBean(GossipRegistration.class)
+                .hasSingleBean(GossipAutoServiceRegistration.class)
+                .hasSingleBean(ConnectionCheck.class)
+                .hasSingleBean(GossipHealthIndicator.class)
+                .hasSingleBean(GossipEndpoint.class)
+                .hasSingleBean(GossipInfoContributor.class)
+                .doesNotHaveBean("gossip.discoveryReady"));
     }
 
     @Test
@@ -119,47 +110,38 @@ class ConditionsTest {
         new ReactiveWebApplicationContextRunner()
                 .withConfiguration(AUTO_CONFIGURATIONS)
                 .withPropertyValues(DEFAULTS)
-                .run(
-                        context ->
-                                assertThat(context)
-                                        .hasNotFailed()
-                                        .hasSingleBean(GossipAutoServiceRegistration.class));
+                .run(context -> assertThat(context).hasNotFailed().hasSingleBean(GossipAutoServiceRegistration.class));
     }
 
     @Test
     void anApplicationWithoutWebServerIsNotRegistered() {
         plain.withPropertyValues("spring.application.name=")
-                .run(
-                        context ->
-                                assertThat(context)
-                                        .hasNotFailed()
-                                        .hasSingleBean(GossipDiscoveryClient.class)
-                                        .hasSingleBean(GossipServiceRegistry.class)
-                                        .hasBean("gossip.discoveryReady")
-                                        .hasSingleBean(GossipRegistration.class)
-                                        .doesNotHaveBean(GossipAutoServiceRegistration.class));
+                .run(context -> assertThat(context)
+                        .hasNotFailed()
+                        .hasSingleBean(GossipDiscoveryClient.class)
+                        .hasSingleBean(GossipServiceRegistry.class)
+                        .hasBean("gossip.discoveryReady")
+                        .hasSingleBean(GossipRegistration.class)
+                        .doesNotHaveBean(GossipAutoServiceRegistration.class));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"gossip.discovery.enabled", "spring.cloud.discovery.enabled"})
     void eachMainSwitchLeavesOnlyLocalEventsAndTheChecksOfKeysAndProperties(String property) {
-        web.withPropertyValues(property + "=false")
-                .run(
-                        context -> {
-                            assertThat(context).hasNotFailed();
-                            assertThat(context.getBeansOfType(Object.class).values())
-                                    .<Class<?>>extracting(Object::getClass)
-                                    .filteredOn(
-                                            type -> type.getName().startsWith("io.gossipdiscovery"))
-                                    .containsExactlyInAnyOrder(
-                                            LocalEvents.class,
-                                            GossipLocalEventsAutoConfiguration.class,
-                                            KeySanitizer.class,
-                                            GossipKeySanitizerAutoConfiguration.class,
-                                            UnknownPropertiesCheck.class,
-                                            OtherRegistryCheck.class,
-                                            GossipPropertiesCheckAutoConfiguration.class);
-                        });
+        web.withPropertyValues(property + "=false").run(context -> {
+            assertThat(context).hasNotFailed();
+            assertThat(context.getBeansOfType(Object.class).values())
+                    .<Class<?>>extracting(Object::getClass)
+                    .filteredOn(type -> type.getName().startsWith("io.gossipdiscovery"))
+                    .containsExactlyInAnyOrder(
+                            LocalEvents.class,
+                            GossipLocalEventsAutoConfiguration.class,
+                            KeySanitizer.class,
+                            GossipKeySanitizerAutoConfiguration.class,
+                            UnknownPropertiesCheck.class,
+                            OtherRegistryCheck.class,
+                            GossipPropertiesCheckAutoConfiguration.class);
+        });
     }
 
     @ParameterizedTest
@@ -179,14 +161,10 @@ class ConditionsTest {
     @Tag("slow")
     @Tag("boot3")
     void eachPartCanBeDisabled(String property, String bean) {
-        web.withPropertyValues(property)
-                .run(
-                        context -> {
-                            assertThat(context).hasNotFailed();
-                            assertThat(beanTypes(context))
-                                    .contains("NodeLifecycle")
-                                    .doesNotContain(bean);
-                        });
+        web.withPropertyValues(property).run(context -> {
+            assertThat(context).hasNotFailed();
+            assertThat(beanTypes(context)).contains("NodeLifecycle").doesNotContain(bean);
+        });
     }
 
     @ParameterizedTest
@@ -195,13 +173,11 @@ class ConditionsTest {
     @Tag("boot3")
     void withoutAnOptionalLibraryOnlyItsPartIsMissing(Class<?> library, Class<?> part) {
         web.withClassLoader(new FilteredClassLoader(library))
-                .run(
-                        context ->
-                                assertThat(context)
-                                        .hasNotFailed()
-                                        .hasSingleBean(NodeLifecycle.class)
-                                        .hasSingleBean(GossipServiceRegistry.class)
-                                        .doesNotHaveBean(part));
+                .run(context -> assertThat(context)
+                        .hasNotFailed()
+                        .hasSingleBean(NodeLifecycle.class)
+                        .hasSingleBean(GossipServiceRegistry.class)
+                        .doesNotHaveBean(part));
     }
 
     static Stream<Arguments> withoutAnOptionalLibraryOnlyItsPartIsMissing() {
@@ -216,84 +192,53 @@ class ConditionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "spring.cloud.discovery.blocking.enabled",
-                "spring.cloud.discovery.reactive.enabled"
-            })
+    @ValueSource(strings = {"spring.cloud.discovery.blocking.enabled", "spring.cloud.discovery.reactive.enabled"})
     void oneKindOfDiscoveryClientIsEnoughForTheLoadBalancer(String other) {
         plain.withPropertyValues(other + "=false")
-                .run(
-                        context ->
-                                assertThat(
-                                                context.getBean(LoadBalancerClientFactory.class)
-                                                        .getInstance(
-                                                                "cart",
-                                                                ServiceInstanceListSupplier.class))
-                                        .isNotNull());
+                .run(context -> assertThat(context.getBean(LoadBalancerClientFactory.class)
+                                .getInstance("cart", ServiceInstanceListSupplier.class))
+                        .isNotNull());
     }
 
     @Test
     void beansOfTheApplicationReplaceOurs() {
-        web.withUserConfiguration(OwnBeans.class)
-                .run(
-                        context -> {
-                            assertThat(context).hasNotFailed().hasSingleBean(NodeLifecycle.class);
-                            assertThat(context.getBean(NodeLifecycle.class).cluster())
-                                    .isEqualTo("own");
-                            assertThat(context.getBean(GossipDiscoveryClient.class).getOrder())
-                                    .isEqualTo(42);
-                        });
+        web.withUserConfiguration(OwnBeans.class).run(context -> {
+            assertThat(context).hasNotFailed().hasSingleBean(NodeLifecycle.class);
+            assertThat(context.getBean(NodeLifecycle.class).cluster()).isEqualTo("own");
+            assertThat(context.getBean(GossipDiscoveryClient.class).getOrder()).isEqualTo(42);
+        });
     }
 
     @Test
     void aChildContextSharesTheNodeOfItsParent() {
-        plain.run(
-                parent ->
-                        plain.withParent(parent)
-                                .run(
-                                        child -> {
-                                            assertThat(child).hasNotFailed();
-                                            assertThat(child.getBean(NodeLifecycle.class))
-                                                    .isSameAs(parent.getBean(NodeLifecycle.class));
-                                            assertThat(
-                                                            child.getBeanFactory()
-                                                                    .containsLocalBean(
-                                                                            "gossip.node"))
-                                                    .isFalse();
-                                        }));
+        plain.run(parent -> plain.withParent(parent).run(child -> {
+            assertThat(child).hasNotFailed();
+            assertThat(child.getBean(NodeLifecycle.class)).isSameAs(parent.getBean(NodeLifecycle.class));
+            assertThat(child.getBeanFactory().containsLocalBean("gossip.node")).isFalse();
+        }));
     }
 
     @Test
     void theOrderAmongDiscoveryClientsIsAProperty() {
-        plain.withPropertyValues("gossip.discovery.order=-5")
-                .run(
-                        context -> {
-                            CompositeDiscoveryClient composite =
-                                    (CompositeDiscoveryClient)
-                                            context.getBean(DiscoveryClient.class);
-                            assertThat(composite.getDiscoveryClients().get(0))
-                                    .isSameAs(context.getBean(GossipDiscoveryClient.class));
-                        });
+        plain.withPropertyValues("gossip.discovery.order=-5").run(context -> {
+            CompositeDiscoveryClient composite = (CompositeDiscoveryClient) context.getBean(DiscoveryClient.class);
+            assertThat(composite.getDiscoveryClients().get(0)).isSameAs(context.getBean(GossipDiscoveryClient.class));
+        });
     }
 
     @ParameterizedTest
     @CsvSource({"shop, shop", "'', application", "My Shop, application"})
     void switchingRegistrationOffKeepsABeanThatCanBeRegisteredByHand(String name, String service) {
-        web.withPropertyValues(
-                        "gossip.discovery.registration.enabled=false",
-                        "spring.application.name=" + name)
-                .run(
-                        context -> {
-                            GossipRegistration registration =
-                                    context.getBean(GossipRegistration.class);
-                            DiscoveryClient client = context.getBean(DiscoveryClient.class);
-                            assertThat(client.getServices()).isEmpty();
+        web.withPropertyValues("gossip.discovery.registration.enabled=false", "spring.application.name=" + name)
+                .run(context -> {
+                    GossipRegistration registration = context.getBean(GossipRegistration.class);
+                    DiscoveryClient client = context.getBean(DiscoveryClient.class);
+                    assertThat(client.getServices()).isEmpty();
 
-                            context.getBean(GossipServiceRegistry.class).register(registration);
+                    context.getBean(GossipServiceRegistry.class).register(registration);
 
-                            assertThat(client.getInstances(service)).hasSize(1);
-                        });
+                    assertThat(client.getInstances(service)).hasSize(1);
+                });
     }
 
     private static List<String> beanTypes(ApplicationContext context) {

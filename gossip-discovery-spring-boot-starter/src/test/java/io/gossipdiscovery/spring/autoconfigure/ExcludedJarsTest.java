@@ -1,10 +1,16 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import static io.gossipdiscovery.spring.BootLine.IS_BOOT_3;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import java.io.File;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import org.apache.catalina.webresources.TomcatURLStreamHandlerFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,14 +21,6 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.util.ClassUtils;
-
-import java.io.File;
-import java.net.MalformedURLException;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
 
 /**
  * Starts applications without an optional library. Each loads all its classes again, which takes
@@ -47,8 +45,7 @@ class ExcludedJarsTest {
                 + "|spring-web(mvc|flux)?|spring-cloud-(.*feign|gateway|config)|feign|reactor-netty,"
                 + " gossip.connectionCheck, gossipAutoServiceRegistration"
     })
-    void anApplicationStartsWithoutOptionalLibraries(String jars, String there, String missing)
-            throws Exception {
+    void anApplicationStartsWithoutOptionalLibraries(String jars, String there, String missing) throws Exception {
         assumeFalse(IS_BOOT_3 && jars.equals("spring-boot-health"), "Part of Actuator in Boot 3");
         List<String> beans = run(jars + "|" + EUREKA);
 
@@ -73,13 +70,11 @@ class ExcludedJarsTest {
     private static List<String> run(String jars) throws Exception {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
-        try (URLClassLoader isolated =
-                new URLClassLoader(urls(jars), ClassLoader.getPlatformClassLoader())) {
+        try (URLClassLoader isolated = new URLClassLoader(urls(jars), ClassLoader.getPlatformClassLoader())) {
             thread.setContextClassLoader(isolated);
-            return (List<String>)
-                    isolated.loadClass(Application.class.getName())
-                            .getDeclaredMethod("beans")
-                            .invoke(null);
+            return (List<String>) isolated.loadClass(Application.class.getName())
+                    .getDeclaredMethod("beans")
+                    .invoke(null);
         } finally {
             thread.setContextClassLoader(before);
         }
@@ -100,8 +95,7 @@ class ExcludedJarsTest {
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     public static class Application {
-        private static final String TOMCAT_URLS =
-                "org.apache.catalina.webresources.TomcatURLStreamHandlerFactory";
+        private static final String TOMCAT_URLS = "org.apache.catalina.webresources.TomcatURLStreamHandlerFactory";
 
         /** Starts and stops the application, and returns the names of its beans. */
         public static List<String> beans() {
@@ -111,15 +105,14 @@ class ExcludedJarsTest {
             }
             SpringApplication application = new SpringApplication(Application.class);
             application.setRegisterShutdownHook(false);
-            try (ConfigurableApplicationContext context =
-                    application.run(
-                            "--spring.application.name=shop",
-                            "--server.port=0",
-                            "--gossip.discovery.bind.port=0",
-                            "--gossip.discovery.seeds=",
-                            "--management.endpoints.web.exposure.include=*",
-                            "--spring.main.banner-mode=off",
-                            "--logging.level.root=error")) {
+            try (ConfigurableApplicationContext context = application.run(
+                    "--spring.application.name=shop",
+                    "--server.port=0",
+                    "--gossip.discovery.bind.port=0",
+                    "--gossip.discovery.seeds=",
+                    "--management.endpoints.web.exposure.include=*",
+                    "--spring.main.banner-mode=off",
+                    "--logging.level.root=error")) {
                 return Arrays.asList(context.getBeanDefinitionNames());
             }
         }

@@ -3,7 +3,9 @@ package io.gossipdiscovery.spring.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.spring.Applications;
-
+import java.util.Arrays;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,32 +16,27 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.client.RestClient;
 
-import java.util.Arrays;
-import java.util.Set;
-import java.util.stream.Collectors;
-
 /** The starter with {@code spring.main.lazy-initialization=true}. */
 @Tag("slow")
 @Tag("boot3")
 class LazyInitializationTest {
     /** Beans that only work when another bean calls them. */
-    private static final Set<String> ASKED =
-            Set.of(
-                    "gossip.connectionCheck", // by the load balancer
-                    "gossip.fallbackCheck", // by the load balancer
-                    "gossip.shadowedRouteWarning", // by the gateway's event
-                    "gossip.pauseHandler", // by the pause endpoint
-                    "gossip.monitoredInstances", // by Spring Boot Admin
-                    "gossipDiscoveryClient",
-                    "gossipHealthIndicator",
-                    "gossip.endpoint",
-                    "gossip.propertiesRefreshListener",
-                    "gossipReactiveDiscoveryClient",
-                    "gossip.retryingFeignCapability",
-                    "gossip.webFluxGatewayFilter",
-                    "gossip.feignHeaders",
-                    "gossip.webClientHeaders",
-                    "gossip.retryingWebClientFilter");
+    private static final Set<String> ASKED = Set.of(
+            "gossip.connectionCheck", // by the load balancer
+            "gossip.fallbackCheck", // by the load balancer
+            "gossip.shadowedRouteWarning", // by the gateway's event
+            "gossip.pauseHandler", // by the pause endpoint
+            "gossip.monitoredInstances", // by Spring Boot Admin
+            "gossipDiscoveryClient",
+            "gossipHealthIndicator",
+            "gossip.endpoint",
+            "gossip.propertiesRefreshListener",
+            "gossipReactiveDiscoveryClient",
+            "gossip.retryingFeignCapability",
+            "gossip.webFluxGatewayFilter",
+            "gossip.feignHeaders",
+            "gossip.webClientHeaders",
+            "gossip.retryingWebClientFilter");
 
     private final Applications applications = new Applications();
 
@@ -72,12 +69,7 @@ class LazyInitializationTest {
     private static Set<String> ours(ConfigurableApplicationContext context) {
         ConfigurableListableBeanFactory beans = context.getBeanFactory();
         return Arrays.stream(beans.getSingletonNames())
-                .filter(
-                        name ->
-                                beans.getSingleton(name)
-                                        .getClass()
-                                        .getName()
-                                        .startsWith("io.gossipdiscovery.spring."))
+                .filter(name -> beans.getSingleton(name).getClass().getName().startsWith("io.gossipdiscovery.spring."))
                 .filter(name -> !name.contains("AutoConfiguration") && !name.contains("Test"))
                 .collect(Collectors.toSet());
     }

@@ -9,7 +9,10 @@ import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
 import io.gossipdiscovery.spring.internal.actuator.GossipHealthIndicator;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,11 +22,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Seeds from beans of the application. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -42,12 +40,11 @@ class SeedSourcesTest {
     @Test
     void beansAddSeedsAndOneFailureDoesNotHideOthers(CapturedOutput output) {
         NodeLifecycle one = node(applications.start("one"));
-        ConfigurableApplicationContext context =
-                applications.start(
-                        "two",
-                        new Class<?>[] {Applications.WebApplication.class, TwoSources.class},
-                        "gossip.discovery.seeds=",
-                        "management.endpoints.web.exposure.include=gossip");
+        ConfigurableApplicationContext context = applications.start(
+                "two",
+                new Class<?>[] {Applications.WebApplication.class, TwoSources.class},
+                "gossip.discovery.seeds=",
+                "management.endpoints.web.exposure.include=gossip");
         NodeLifecycle two = node(context);
         await().atMost(LIMIT).until(() -> two.discovery().diagnostics().seeds().size() == 2);
         assertThat(two.discovery().members()).hasSize(1);
@@ -57,13 +54,13 @@ class SeedSourcesTest {
         await().atMost(LIMIT).until(() -> two.discovery().members().size() == 2);
         String warning = "Cannot look up seed nowhere: on purpose";
         await().atMost(LIMIT).untilAsserted(() -> assertThat(output).containsOnlyOnce(warning));
-        assertThat(context.getBean(GossipEndpoint.class).report(null, null, null).self().seeds())
+        assertThat(context.getBean(GossipEndpoint.class)
+                        .report(null, null, null)
+                        .self()
+                        .seeds())
                 .anySatisfy(seed -> assertThat(seed.failure()).isEqualTo("on purpose"))
-                .anySatisfy(
-                        seed ->
-                                assertThat(seed.addresses())
-                                        .containsExactly(
-                                                one.discovery().self().address().toString()));
+                .anySatisfy(seed -> assertThat(seed.addresses())
+                        .containsExactly(one.discovery().self().address().toString()));
         assertThat(context.getBean(GossipHealthIndicator.class).health().getDetails())
                 .containsEntry("failingSeeds", Map.of("nowhere", "on purpose"));
     }

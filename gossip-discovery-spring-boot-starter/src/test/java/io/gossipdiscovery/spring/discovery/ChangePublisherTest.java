@@ -11,17 +11,15 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.spring.internal.discovery.ChangePublisher;
-
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
-
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 class ChangePublisherTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -49,10 +47,9 @@ class ChangePublisherTest {
 
     @Test
     void anotherNodeJoinsAndLeaves() {
-        NodeConfig config =
-                NodeConfig.local()
-                        .cluster(single.node.cluster())
-                        .seeds(single.node.discovery().self().address().toString());
+        NodeConfig config = NodeConfig.local()
+                .cluster(single.node.cluster())
+                .seeds(single.node.discovery().self().address().toString());
         try (GossipDiscovery other = RunningNode.start(config)) {
             await().atMost(LIMIT).until(() -> members().size() == 1);
             await().atMost(LIMIT).until(() -> other.members().size() == 2);
@@ -142,9 +139,7 @@ class ChangePublisherTest {
 
     @Test
     void heartbeatsGoOnWithoutAChange() {
-        try (var frequent =
-                new ChangePublisher(
-                        single.node, this::receive, Router.create(), Duration.ofMillis(5))) {
+        try (var frequent = new ChangePublisher(single.node, this::receive, Router.create(), Duration.ofMillis(5))) {
             frequent.start();
             try {
                 await().atMost(LIMIT).until(() -> heartbeats().size() > 10);

@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.discovery;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.spring.Applications;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,11 +17,7 @@ class DroppedInstanceTest {
     })
     void anApplicationThatAllOthersWouldIgnoreDoesNotStart(String property, String message) {
         try (Applications applications = new Applications()) {
-            assertThatThrownBy(
-                            () ->
-                                    applications.start(
-                                            "stock",
-                                            "gossip.discovery." + property + "=169.254.169.254"))
+            assertThatThrownBy(() -> applications.start("stock", "gossip.discovery." + property + "=169.254.169.254"))
                     .hasStackTraceContaining("would be ignored by all other nodes: " + message);
         }
     }

@@ -5,22 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.springframework.cloud.client.ServiceInstance;
-
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.cloud.client.ServiceInstance;
 
 class GossipDiscoveryClientTest {
     private final SingleNode single = new SingleNode();
-    private final GossipDiscoveryClient client =
-            new GossipDiscoveryClient(single.node, 7, List.of());
-    private final GossipReactiveDiscoveryClient reactive =
-            new GossipReactiveDiscoveryClient(client);
+    private final GossipDiscoveryClient client = new GossipDiscoveryClient(single.node, 7, List.of());
+    private final GossipReactiveDiscoveryClient reactive = new GossipReactiveDiscoveryClient(client);
 
     @AfterEach
     void close() {
@@ -41,8 +37,7 @@ class GossipDiscoveryClientTest {
         assertThat(client.getInstances("CART")).hasSize(1).isEqualTo(client.getInstances("cart"));
         assertThat(client.getInstances("cart").get(0).getServiceId()).isEqualTo("Cart");
         assertThat(instances("cArT")).isEqualTo(client.getInstances("Cart"));
-        assertThat(reactive.getServices().collectList().block(SingleNode.LIMIT))
-                .containsExactly("Cart");
+        assertThat(reactive.getServices().collectList().block(SingleNode.LIMIT)).containsExactly("Cart");
     }
 
     @Test
@@ -68,9 +63,7 @@ class GossipDiscoveryClientTest {
 
         assertThat(mine).map(ServiceInstance::getPort).containsExactly(8083, 8081);
         assertThat(mine.equals(client.getInstances("cart"))).isFalse();
-        assertThat(client.getInstances("cart"))
-                .map(ServiceInstance::getPort)
-                .containsExactly(8081, 8082, 8083);
+        assertThat(client.getInstances("cart")).map(ServiceInstance::getPort).containsExactly(8081, 8082, 8083);
         assertThat(client.getServices()).containsExactly("cart");
     }
 
@@ -79,16 +72,14 @@ class GossipDiscoveryClientTest {
         Instance cart = Instance.of("cart", "cart-1", "127.0.0.1", 8080);
         for (InstanceStatus status : InstanceStatus.values()) {
             register(cart.withStatus(status));
-            boolean isCallable =
-                    status == InstanceStatus.UP || status == InstanceStatus.DRAINING; // no other
+            boolean isCallable = status == InstanceStatus.UP || status == InstanceStatus.DRAINING; // no other
             assertThat(client.getInstances("cart")).as(status.name()).hasSize(isCallable ? 1 : 0);
         }
     }
 
     @Test
     void aFilterThatFailsRejectsTheInstance() {
-        register(
-                Instance.of("cart", "cart-1", "127.0.0.1", 8080).withMetadata(Map.of("tier", "1")));
+        register(Instance.of("cart", "cart-1", "127.0.0.1", 8080).withMetadata(Map.of("tier", "1")));
         register(Instance.of("cart", "cart-2", "127.0.0.1", 8081));
         InstanceFilter filter = it -> Integer.parseInt(it.getMetadata().get("tier")) > 0;
 

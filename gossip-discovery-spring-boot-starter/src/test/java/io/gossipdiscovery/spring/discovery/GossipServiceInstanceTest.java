@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-
+import java.net.URI;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerUriTools;
-
-import java.net.URI;
-import java.util.Map;
 
 class GossipServiceInstanceTest {
     private static final Instance CART = Instance.of("Cart", "cart-1", "127.0.0.1", 8080);
@@ -19,8 +17,7 @@ class GossipServiceInstanceTest {
     @Test
     void allValuesOfTheInstanceAreVisible() {
         GossipServiceInstance instance =
-                new GossipServiceInstance(
-                        CART.withVersion("1.2").withMetadata(Map.of("zone", "n1")));
+                new GossipServiceInstance(CART.withVersion("1.2").withMetadata(Map.of("zone", "n1")));
 
         assertThat(instance.getServiceId()).isEqualTo("Cart");
         assertThat(instance.getInstanceId()).isEqualTo("cart-1");
@@ -31,8 +28,7 @@ class GossipServiceInstanceTest {
 
     @Test
     void anInstanceWithMetadataThatHarmsSpringIsCalledWithoutIt() {
-        Instance registered =
-                CART.withMetadata(Map.of("cors", "*", "weight", "2000000000", "zone", "a"));
+        Instance registered = CART.withMetadata(Map.of("cors", "*", "weight", "2000000000", "zone", "a"));
 
         assertThat(new GossipServiceInstance(registered).getMetadata())
                 .isEqualTo(Map.of("weight", "10000", "zone", "a"));
@@ -54,8 +50,7 @@ class GossipServiceInstanceTest {
     @Test
     void metadataCannotTakeTlsAway() {
         GossipServiceInstance instance =
-                new GossipServiceInstance(
-                        CART.withSecure(true).withMetadata(Map.of("scheme", "http")));
+                new GossipServiceInstance(CART.withSecure(true).withMetadata(Map.of("scheme", "http")));
 
         assertThat(instance.isSecure()).isTrue();
         assertThat(instance.getUri()).isEqualTo(URI.create("https://127.0.0.1:8080"));
@@ -72,8 +67,7 @@ class GossipServiceInstanceTest {
 
     @Test
     void anIpv6HostIsInBrackets() {
-        GossipServiceInstance instance =
-                new GossipServiceInstance(Instance.of("cart", "1", "fd00::8", 8080));
+        GossipServiceInstance instance = new GossipServiceInstance(Instance.of("cart", "1", "fd00::8", 8080));
 
         assertThat(instance.getHost()).isEqualTo("[fd00::8]");
         assertThat(instance.getUri()).isEqualTo(URI.create("http://[fd00::8]:8080"));
@@ -84,14 +78,12 @@ class GossipServiceInstanceTest {
     @Test
     void theStatusDoesNotChangeEquality() {
         GossipServiceInstance one = new GossipServiceInstance(CART);
-        GossipServiceInstance other =
-                new GossipServiceInstance(CART.withStatus(InstanceStatus.OUT_OF_SERVICE));
+        GossipServiceInstance other = new GossipServiceInstance(CART.withStatus(InstanceStatus.OUT_OF_SERVICE));
 
         assertThat(one).isEqualTo(other).hasSameHashCodeAs(other);
         assertThat(one)
                 .isNotEqualTo(new GossipServiceInstance(CART.withSecure(true)))
                 .isNotEqualTo(new GossipServiceInstance(CART.withMetadata(Map.of("a", "b"))))
-                .isNotEqualTo(
-                        new GossipServiceInstance(Instance.of("Cart", "2", "127.0.0.1", 8080)));
+                .isNotEqualTo(new GossipServiceInstance(Instance.of("Cart", "2", "127.0.0.1", 8080)));
     }
 }

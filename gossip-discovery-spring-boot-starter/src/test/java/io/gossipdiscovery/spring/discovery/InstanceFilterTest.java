@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,10 +19,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
-
-import java.time.Duration;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** An application that uses only some instances of a service. */
 @Tag("slow")
@@ -38,25 +36,21 @@ class InstanceFilterTest {
     @Test
     void clientsLoadBalancerAndEventsUseTheFilter() {
         applications.start("stock", "gossip.discovery.instance-id=plain");
-        applications.start(
-                "stock",
-                "gossip.discovery.instance-id=gold",
-                "gossip.discovery.metadata.tier=gold");
+        applications.start("stock", "gossip.discovery.instance-id=gold", "gossip.discovery.metadata.tier=gold");
         ConfigurableApplicationContext shop =
-                applications.start(
-                        "shop", new Class<?>[] {Applications.WebApplication.class, Gold.class});
+                applications.start("shop", new Class<?>[] {Applications.WebApplication.class, Gold.class});
         GossipNode node = shop.getBean(GossipNode.class);
-        await().atMost(LIMIT).until(() -> node.discovery().select("stock").entries().size() == 2);
+        await().atMost(LIMIT)
+                .until(() -> node.discovery().select("stock").entries().size() == 2);
 
         assertThat(shop.getBean(DiscoveryClient.class).getInstances("stock"))
                 .extracting(ServiceInstance::getInstanceId)
                 .containsExactly("gold");
-        assertThat(
-                        shop.getBean(ReactiveDiscoveryClient.class)
-                                .getInstances("stock")
-                                .map(ServiceInstance::getInstanceId)
-                                .collectList()
-                                .block(LIMIT))
+        assertThat(shop.getBean(ReactiveDiscoveryClient.class)
+                        .getInstances("stock")
+                        .map(ServiceInstance::getInstanceId)
+                        .collectList()
+                        .block(LIMIT))
                 .containsExactly("gold");
         LoadBalancerClient balancer = shop.getBean(LoadBalancerClient.class);
         for (int i = 0; i < 6; i++) {
@@ -73,9 +67,8 @@ class InstanceFilterTest {
 
         @Bean
         InstanceFilter gold() {
-            return instance ->
-                    !instance.getServiceId().equals("stock")
-                            || "gold".equals(instance.getMetadata().get("tier"));
+            return instance -> !instance.getServiceId().equals("stock")
+                    || "gold".equals(instance.getMetadata().get("tier"));
         }
 
         @EventListener

@@ -5,7 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.ServiceInstance;
@@ -13,13 +18,6 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.context.ConfigurableApplicationContext;
-
-import java.time.Duration;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Three running applications call each other. */
 class ThreeApplicationsTest {
@@ -34,8 +32,7 @@ class ThreeApplicationsTest {
                 awaitCalls(one, all);
                 await().atMost(LIMIT)
                         .pollDelay(Duration.ZERO)
-                        .untilAsserted(
-                                () -> assertThat(reactivePorts(one)).isEqualTo(portsOf(all)));
+                        .untilAsserted(() -> assertThat(reactivePorts(one)).isEqualTo(portsOf(all)));
                 assertThat(one.getBean(DiscoveryClient.class).getServices()).contains("three");
             }
         }
@@ -56,8 +53,7 @@ class ThreeApplicationsTest {
             awaitPorts(rest, rest);
             await().atMost(LIMIT)
                     .ignoreExceptions()
-                    .untilAsserted(
-                            () -> assertThat(calledPorts(all.get(0), 6)).isEqualTo(portsOf(rest)));
+                    .untilAsserted(() -> assertThat(calledPorts(all.get(0), 6)).isEqualTo(portsOf(rest)));
         }
     }
 
@@ -98,16 +94,12 @@ class ThreeApplicationsTest {
             assertThat(second.getBean(Registration.class).getInstanceId()).isEqualTo(id);
             await().atMost(LIMIT)
                     .ignoreExceptions()
-                    .untilAsserted(
-                            () -> assertThat(calledPorts(first, 4)).isEqualTo(portsOf(both)));
+                    .untilAsserted(() -> assertThat(calledPorts(first, 4)).isEqualTo(portsOf(both)));
         }
     }
 
     private static List<ConfigurableApplicationContext> three(Applications applications) {
-        return List.of(
-                applications.start("three"),
-                applications.start("three"),
-                applications.start("three"));
+        return List.of(applications.start("three"), applications.start("three"), applications.start("three"));
     }
 
     /** Waits, because a node that replies late gets no calls for a moment. No call may fail. */
@@ -115,20 +107,16 @@ class ThreeApplicationsTest {
             ConfigurableApplicationContext caller, List<ConfigurableApplicationContext> expected) {
         await().atMost(LIMIT)
                 .pollDelay(Duration.ZERO)
-                .untilAsserted(
-                        () -> assertThat(calledPorts(caller, 6)).isEqualTo(portsOf(expected)));
+                .untilAsserted(() -> assertThat(calledPorts(caller, 6)).isEqualTo(portsOf(expected)));
     }
 
     private static void awaitPorts(
-            List<ConfigurableApplicationContext> observers,
-            List<ConfigurableApplicationContext> expected) {
-        await().atMost(LIMIT)
-                .untilAsserted(
-                        () -> {
-                            for (ConfigurableApplicationContext observer : observers) {
-                                assertThat(seenPorts(observer)).isEqualTo(portsOf(expected));
-                            }
-                        });
+            List<ConfigurableApplicationContext> observers, List<ConfigurableApplicationContext> expected) {
+        await().atMost(LIMIT).untilAsserted(() -> {
+            for (ConfigurableApplicationContext observer : observers) {
+                assertThat(seenPorts(observer)).isEqualTo(portsOf(expected));
+            }
+        });
     }
 
     private static Set<Integer> portsOf(List<ConfigurableApplicationContext> contexts) {
@@ -140,9 +128,7 @@ class ThreeApplicationsTest {
     private static Set<Integer> seenPorts(ConfigurableApplicationContext context) {
         Set<Integer> ports = new HashSet<>();
         String name = context.getEnvironment().getProperty("spring.application.name");
-        context.getBean(DiscoveryClient.class)
-                .getInstances(name)
-                .forEach(instance -> ports.add(instance.getPort()));
+        context.getBean(DiscoveryClient.class).getInstances(name).forEach(instance -> ports.add(instance.getPort()));
         return ports;
     }
 

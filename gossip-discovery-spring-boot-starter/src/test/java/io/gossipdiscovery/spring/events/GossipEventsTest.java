@@ -7,7 +7,14 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -19,15 +26,6 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
-
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.time.ZonedDateTime;
-import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GossipEventsTest {
@@ -86,22 +84,19 @@ class GossipEventsTest {
 
     @Test
     void allApplicationsRespondToAQuery() {
-        GossipEvents.Responses<String> responses =
-                cart.getBean(GossipEvents.class)
-                        .query(new NameOf("shop"), String.class, LIMIT)
-                        .join();
+        GossipEvents.Responses<String> responses = cart.getBean(GossipEvents.class)
+                .query(new NameOf("shop"), String.class, LIMIT)
+                .join();
 
-        assertThat(responses.responses().values())
-                .containsExactlyInAnyOrder("shop cart", "shop stock");
+        assertThat(responses.responses().values()).containsExactlyInAnyOrder("shop cart", "shop stock");
         assertThat(responses.missing()).isEmpty();
     }
 
     @Test
     void anAnswerOfAnotherTypeCountsAsMissing() {
-        GossipEvents.Responses<Integer> responses =
-                cart.getBean(GossipEvents.class)
-                        .query(new NameOf("shop"), Integer.class, LIMIT)
-                        .join();
+        GossipEvents.Responses<Integer> responses = cart.getBean(GossipEvents.class)
+                .query(new NameOf("shop"), Integer.class, LIMIT)
+                .join();
 
         assertThat(responses.missing()).hasSize(2);
     }
@@ -117,9 +112,7 @@ class GossipEventsTest {
         await().atMost(LIMIT).until(() -> offers.size() == 2);
         assertThat(offers)
                 .extracting(CandidateSubset::toString)
-                .containsExactly(
-                        new CandidateSubset(end, 1).toString(),
-                        new CandidateSubset(null, 0).toString());
+                .containsExactly(new CandidateSubset(end, 1).toString(), new CandidateSubset(null, 0).toString());
     }
 
     @Test
@@ -138,9 +131,11 @@ class GossipEventsTest {
 
     @Test
     void anApplicationListensAsLongAsItsWebServerRuns() {
-        int webServer = stock.getBean("webServerStartStop", SmartLifecycle.class).getPhase();
+        int webServer =
+                stock.getBean("webServerStartStop", SmartLifecycle.class).getPhase();
 
-        assertThat(stock.getBean("gossip.eventSubscriptions", SmartLifecycle.class).getPhase())
+        assertThat(stock.getBean("gossip.eventSubscriptions", SmartLifecycle.class)
+                        .getPhase())
                 .isLessThan(webServer);
     }
 
@@ -175,8 +170,7 @@ class GossipEventsTest {
 
         /** A handler may depend on a bean that publishes events. */
         @Bean
-        QueryHandler<NameOf> name(
-                @Value("${spring.application.name}") String name, GossipEvents unused) {
+        QueryHandler<NameOf> name(@Value("${spring.application.name}") String name, GossipEvents unused) {
             return new QueryHandler<>(NameOf.class, asked -> asked.namePrefix() + " " + name);
         }
     }

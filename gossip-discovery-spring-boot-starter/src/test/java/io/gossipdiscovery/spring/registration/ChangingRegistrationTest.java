@@ -10,7 +10,8 @@ import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.NeedsSeveralAddresses;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,9 +28,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
-import java.util.Map;
-import java.util.Set;
-
 /** What an application registers follows its code, its properties and its servers. */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
@@ -44,8 +42,7 @@ class ChangingRegistrationTest {
 
     @Test
     void eachChangeOfTheMapIsAnnounced() {
-        ConfigurableApplicationContext shop =
-                applications.start("shop", "spring.application.version=");
+        ConfigurableApplicationContext shop = applications.start("shop", "spring.application.version=");
         Map<String, String> metadata = shop.getBean(GossipRegistration.class).getMetadata();
 
         metadata.putAll(Map.of("a", "1", "b", "2", "c", "3"));
@@ -64,21 +61,18 @@ class ChangingRegistrationTest {
         ConfigurableApplicationContext shop = applications.start("shop");
         Map<String, String> metadata = shop.getBean(GossipRegistration.class).getMetadata();
 
-        assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () -> {
-                            for (int i = 0; i < 1000; i++) {
-                                metadata.put("key-" + i, "x".repeat(1000));
-                            }
-                        });
+        assertThatIllegalArgumentException().isThrownBy(() -> {
+            for (int i = 0; i < 1000; i++) {
+                metadata.put("key-" + i, "x".repeat(1000));
+            }
+        });
 
         assertThat(shop.getBean(GossipRegistration.class).instance()).isEqualTo(registered(shop));
     }
 
     @Test
     void aRefreshKeepsIdStatusAndWhatTheCodeHasChanged() {
-        ConfigurableApplicationContext shop =
-                applications.start("shop", "gossip.discovery.metadata.old=1");
+        ConfigurableApplicationContext shop = applications.start("shop", "gossip.discovery.metadata.old=1");
         shop.getBean(GossipRegistration.class).getMetadata().put("docs", "/v3");
         shop.getBean(GossipRegistration.class).getMetadata().remove("old");
         Instance before = registered(shop);
@@ -104,8 +98,7 @@ class ChangingRegistrationTest {
                 .isEqualTo(before)
                 .isEqualTo(shop.getBean(GossipRegistration.class).instance());
         assertThat(output)
-                .contains(
-                        "only when the application starts again: [gossip.discovery.probe.interval]")
+                .contains("only when the application starts again: [gossip.discovery.probe.interval]")
                 .containsSubsequence("cannot be used", "weight");
     }
 
@@ -131,13 +124,12 @@ class ChangingRegistrationTest {
                         "gossip.discovery.instance-id", "other",
                         "gossip.discovery.registration.port", "7000",
                         "gossip.discovery.registration.host", "localhost")
-                .forEach(
-                        (name, value) -> {
-                            change(shop, name, value);
+                .forEach((name, value) -> {
+                    change(shop, name, value);
 
-                            assertThat(registered(shop)).isEqualTo(before);
-                            assertThat(output).contains("starts again: [" + name + "]");
-                        });
+                    assertThat(registered(shop)).isEqualTo(before);
+                    assertThat(output).contains("starts again: [" + name + "]");
+                });
     }
 
     @Test
@@ -157,12 +149,8 @@ class ChangingRegistrationTest {
     @Test
     void aRefreshChangesOnlyTheMetadataOfAnAdditionalService(CapturedOutput output) {
         String service = "gossip.discovery.services[0].";
-        ConfigurableApplicationContext shop =
-                applications.start(
-                        "shop",
-                        "spring.main.web-application-type=none",
-                        service + "name=reports",
-                        service + "port=9090");
+        ConfigurableApplicationContext shop = applications.start(
+                "shop", "spring.main.web-application-type=none", service + "name=reports", service + "port=9090");
         Instance before = registered(shop);
 
         TestPropertyValues.of(
@@ -171,8 +159,7 @@ class ChangingRegistrationTest {
                         service + "scheme=https",
                         service + "metadata.team=sales")
                 .applyTo(shop);
-        shop.publishEvent(
-                new EnvironmentChangeEvent(Set.of(service + "port", service + "metadata.team")));
+        shop.publishEvent(new EnvironmentChangeEvent(Set.of(service + "port", service + "metadata.team")));
 
         assertThat(registered(shop)).isEqualTo(before.withMetadata("team", "sales"));
         assertThat(output).contains("starts again: [" + service + "port]");
@@ -180,17 +167,15 @@ class ChangingRegistrationTest {
 
     @Test
     void anOperatorCanEndAPause() {
-        ConfigurableApplicationContext shop =
-                applications.start(
-                        "shop",
-                        "management.endpoints.access.default=unrestricted",
-                        "management.endpoints.web.exposure.include=*");
+        ConfigurableApplicationContext shop = applications.start(
+                "shop",
+                "management.endpoints.access.default=unrestricted",
+                "management.endpoints.web.exposure.include=*");
 
         assertThat(shop.getBean(RestartEndpoint.PauseEndpoint.class).pause()).isTrue();
         assertThat(registered(shop).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 
-        shop.getBean(GossipServiceRegistry.class)
-                .setStatus(shop.getBean(GossipRegistration.class), "UP");
+        shop.getBean(GossipServiceRegistry.class).setStatus(shop.getBean(GossipRegistration.class), "UP");
         assertThat(registered(shop).status()).isEqualTo(InstanceStatus.UP);
     }
 
@@ -199,24 +184,20 @@ class ChangingRegistrationTest {
         assumeTrue(
                 SpringBootVersion.getVersion().compareTo("4.2") >= 0,
                 "Before Spring Cloud 2026.0, the resume endpoint calls no pause handler");
-        ConfigurableApplicationContext shop =
-                applications.start(
-                        "shop",
-                        "management.endpoints.access.default=unrestricted",
-                        "management.endpoints.web.exposure.include=*");
+        ConfigurableApplicationContext shop = applications.start(
+                "shop",
+                "management.endpoints.access.default=unrestricted",
+                "management.endpoints.web.exposure.include=*");
 
         assertThat(shop.getBean(RestartEndpoint.PauseEndpoint.class).pause()).isTrue();
         assertThat(registered(shop).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 
-        assertThat(
-                        RestClient.create()
-                                .post()
-                                .uri(
-                                        "http://localhost:{port}/actuator/resume",
-                                        Applications.port(shop))
-                                .contentType(MediaType.APPLICATION_JSON)
-                                .retrieve()
-                                .body(String.class))
+        assertThat(RestClient.create()
+                        .post()
+                        .uri("http://localhost:{port}/actuator/resume", Applications.port(shop))
+                        .contentType(MediaType.APPLICATION_JSON)
+                        .retrieve()
+                        .body(String.class))
                 .isEqualTo("true");
         assertThat(registered(shop).status()).isEqualTo(InstanceStatus.UP);
     }
@@ -224,19 +205,13 @@ class ChangingRegistrationTest {
     @Test
     @NeedsSeveralAddresses
     void theAddressesOfTheServersAreRegistered() {
-        ConfigurableApplicationContext shop =
-                applications.start(
-                        "shop",
-                        "server.address=127.0.0.5",
-                        "management.server.port=0",
-                        "management.server.address=127.0.0.6");
+        ConfigurableApplicationContext shop = applications.start(
+                "shop", "server.address=127.0.0.5", "management.server.port=0", "management.server.address=127.0.0.6");
 
         assertThat(registered(shop).host()).isEqualTo("127.0.0.5");
         assertThat(registered(shop).metadata())
                 .containsEntry("management.address", "127.0.0.6")
-                .containsEntry(
-                        "management.port",
-                        shop.getEnvironment().getProperty("local.management.port"));
+                .containsEntry("management.port", shop.getEnvironment().getProperty("local.management.port"));
         assertThat(Applications.call(shop, "shop")).isEqualTo(Applications.port(shop));
     }
 

@@ -8,15 +8,13 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
-
-import java.lang.reflect.Method;
-import java.util.Arrays;
-import java.util.stream.Stream;
 
 /**
  * Some modules are compiled with Spring Boot 4 and also run on Spring Boot 3. This finds a missing
@@ -27,10 +25,9 @@ class SameClassesTest {
     @ParameterizedTest
     @ValueSource(strings = {"migration", "admin"})
     void springBoot3HasEverythingThatTheModuleUses(String module) {
-        JavaClasses classes =
-                new ClassFileImporter()
-                        .withImportOption(new ImportOption.DoNotIncludeTests())
-                        .importPackages("io.gossipdiscovery.spring." + module);
+        JavaClasses classes = new ClassFileImporter()
+                .withImportOption(new ImportOption.DoNotIncludeTests())
+                .importPackages("io.gossipdiscovery.spring." + module);
         assertThat(classes).isNotEmpty();
 
         for (JavaClass type : classes) {
@@ -59,11 +56,8 @@ class SameClassesTest {
         }
         return Stream.of(owner.getMethods(), owner.getDeclaredMethods(), Object.class.getMethods())
                 .<Method>flatMap(Stream::of)
-                .anyMatch(
-                        it ->
-                                it.getName().equals(access.getName())
-                                        && Arrays.equals(it.getParameterTypes(), parameters)
-                                        && it.getReturnType()
-                                                == target.getRawReturnType().reflect());
+                .anyMatch(it -> it.getName().equals(access.getName())
+                        && Arrays.equals(it.getParameterTypes(), parameters)
+                        && it.getReturnType() == target.getRawReturnType().reflect());
     }
 }

@@ -3,18 +3,6 @@ package io.gossipdiscovery.browser;
 import com.deque.html.axecore.results.Rule;
 import com.deque.html.axecore.selenium.AxeBuilder;
 import com.jayway.jsonpath.JsonPath;
-
-import org.openqa.selenium.By;
-import org.openqa.selenium.Dimension;
-import org.openqa.selenium.Keys;
-import org.openqa.selenium.chrome.ChromeDriver;
-import org.openqa.selenium.chrome.ChromeDriverService;
-import org.openqa.selenium.chrome.ChromeOptions;
-import org.openqa.selenium.logging.LogEntry;
-import org.openqa.selenium.logging.LogType;
-import org.openqa.selenium.logging.LoggingPreferences;
-import org.openqa.selenium.support.ui.WebDriverWait;
-
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +15,16 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Dimension;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
+import org.openqa.selenium.logging.LoggingPreferences;
+import org.openqa.selenium.support.ui.WebDriverWait;
 
 /** A headless Chromium that shows one page, and records its errors and requests. */
 final class Browser implements AutoCloseable {
@@ -60,13 +58,12 @@ final class Browser implements AutoCloseable {
         logs.enable(LogType.PERFORMANCE, Level.ALL);
         options.setCapability(ChromeOptions.LOGGING_PREFS, logs);
         File driverProgram = program("chromedriver").orElseThrow().toFile();
-        driver =
-                new ChromeDriver(
-                        new ChromeDriverService.Builder()
-                                .usingDriverExecutable(driverProgram)
-                                .withEnvironment(Map.of("TZ", "UTC"))
-                                .build(),
-                        options);
+        driver = new ChromeDriver(
+                new ChromeDriverService.Builder()
+                        .usingDriverExecutable(driverProgram)
+                        .withEnvironment(Map.of("TZ", "UTC"))
+                        .build(),
+                options);
         wait = new WebDriverWait(driver, LIMIT, POLL_INTERVAL);
     }
 
@@ -84,8 +81,7 @@ final class Browser implements AutoCloseable {
 
     /** Tells the open page that the callers have run for long, as their backdated calls pretend. */
     void backdateCallers() {
-        driver.executeScript(
-                """
+        driver.executeScript("""
                 const values = new Map([['seconds', 60], ['completeSince', '2000-01-01T00:00:00Z']]);
                 Response.prototype.json = async function () {
                     return JSON.parse(await this.text(), (key, value) => values.get(key) ?? value);
@@ -95,9 +91,8 @@ final class Browser implements AutoCloseable {
 
     /** Waits until an element exists that contains a text. */
     void await(String selector, String text) {
-        String script =
-                "return [...document.querySelectorAll(arguments[0])]"
-                        + ".some(element => element.textContent.includes(arguments[1]))";
+        String script = "return [...document.querySelectorAll(arguments[0])]"
+                + ".some(element => element.textContent.includes(arguments[1]))";
         wait.withMessage(() -> "'" + text + "' in " + selector + " of:\n" + text("body"))
                 .until(page -> driver.executeScript(script, selector, text).equals(true));
     }
@@ -114,9 +109,7 @@ final class Browser implements AutoCloseable {
                 Map.of("width", 375, "height", 812, "deviceScaleFactor", 1, "mobile", true));
         driver.executeCdpCommand(
                 "Emulation.setEmulatedMedia",
-                Map.of(
-                        "features",
-                        List.of(Map.of("name", "prefers-color-scheme", "value", "dark"))));
+                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", "dark"))));
     }
 
     void setWidth(int pixels) {
@@ -146,8 +139,7 @@ final class Browser implements AutoCloseable {
      * last one.
      */
     byte[] picture(String first, String last) {
-        String area =
-                """
+        String area = """
                 document.body.style.fontFamily = 'Inter';
                 const [first, last] = [...arguments]
                     .map(selector => document.querySelector(selector).getBoundingClientRect());
@@ -155,14 +147,9 @@ final class Browser implements AutoCloseable {
                     x: first.left, y: first.top, width: first.width,
                     height: last.bottom + 20 - first.top, scale: 1.5,
                 };""";
-        Map<String, Object> picture =
-                driver.executeCdpCommand(
-                        "Page.captureScreenshot",
-                        Map.of(
-                                "clip",
-                                driver.executeScript(area, first, last),
-                                "captureBeyondViewport",
-                                true));
+        Map<String, Object> picture = driver.executeCdpCommand(
+                "Page.captureScreenshot",
+                Map.of("clip", driver.executeScript(area, first, last), "captureBeyondViewport", true));
         return Base64.getDecoder().decode((String) picture.get("data"));
     }
 

@@ -3,15 +3,13 @@ package io.gossipdiscovery.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.balancer.Outcome;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** The page of the gateway, which calls nothing, shows the calls of the other applications. */
 @RequiresChromium
@@ -127,8 +125,7 @@ class CallsOnThePageTest {
 
         browser.open(cluster.url("/actuator/gossip?service=gateway"));
 
-        browser.await(
-                "aside", "incomplete: stock-1 did not answer and stock-2 sent an invalid answer.");
+        browser.await("aside", "incomplete: stock-1 did not answer and stock-2 sent an invalid answer.");
         browser.await(".callers [data-service='stock']", "no errors");
         browser.await(".gaps", "incomplete");
         cluster.leave("stock-3");

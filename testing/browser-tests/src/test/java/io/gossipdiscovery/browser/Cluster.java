@@ -1,8 +1,7 @@
 package io.gossipdiscovery.browser;
 
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
-
 import static java.lang.Boolean.TRUE;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.balancer.Balancer;
@@ -25,20 +24,6 @@ import io.gossipdiscovery.spring.internal.lane.Lanes;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.NodeStarter;
 import io.gossipdiscovery.test.internal.MemoryNetwork;
-
-import org.awaitility.Awaitility;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
-import org.springframework.cloud.client.loadbalancer.ResponseData;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
-import org.springframework.http.HttpStatus;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -55,6 +40,18 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.client.loadbalancer.ResponseData;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.http.HttpStatus;
 
 /**
  * An application that serves the cluster page, and other members. All run in this JVM with the code
@@ -88,24 +85,23 @@ final class Cluster implements AutoCloseable {
     Cluster(int network) {
         this.network = network;
         seed = network + ".1.0.2:7946";
-        application =
-                new SpringApplicationBuilder(Application.class)
-                        .registerShutdownHook(false)
-                        .run(
-                                "--spring.application.name=gateway",
-                                "--spring.application.version=6.1.0",
-                                "--spring.main.banner-mode=off",
-                                "--server.port=0",
-                                "--spring.jackson.default-property-inclusion=non_null",
-                                "--management.endpoints.web.exposure.include=gossip",
-                                "--gossip.discovery.cluster=" + NAME,
-                                "--gossip.discovery.instance-id=gateway-1",
-                                "--gossip.discovery.zone=a",
-                                "--gossip.discovery.bind.address=" + network + ".1.0.2",
-                                "--gossip.discovery.bind.port=7946",
-                                "--gossip.discovery.security.key=" + KEY,
-                                "--gossip.discovery.seeds=" + seed,
-                                "--gossip.discovery.join.timeout=0s");
+        application = new SpringApplicationBuilder(Application.class)
+                .registerShutdownHook(false)
+                .run(
+                        "--spring.application.name=gateway",
+                        "--spring.application.version=6.1.0",
+                        "--spring.main.banner-mode=off",
+                        "--server.port=0",
+                        "--spring.jackson.default-property-inclusion=non_null",
+                        "--management.endpoints.web.exposure.include=gossip",
+                        "--gossip.discovery.cluster=" + NAME,
+                        "--gossip.discovery.instance-id=gateway-1",
+                        "--gossip.discovery.zone=a",
+                        "--gossip.discovery.bind.address=" + network + ".1.0.2",
+                        "--gossip.discovery.bind.port=7946",
+                        "--gossip.discovery.security.key=" + KEY,
+                        "--gossip.discovery.seeds=" + seed,
+                        "--gossip.discovery.join.timeout=0s");
     }
 
     /** Returns the URL of a path of the application. */
@@ -120,9 +116,7 @@ final class Cluster implements AutoCloseable {
             int zone = (number - 1) % ZONES.size();
             int subnet = Math.floorMod(service.hashCode(), 250) + 1;
             String host = "%d.%d.%d.%d".formatted(network, zone + 1, subnet, number);
-            start(
-                    Instance.of(service, service + "-" + number, host, 8080).withVersion(version),
-                    zone);
+            start(Instance.of(service, service + "-" + number, host, 8080).withVersion(version), zone);
         }
     }
 
@@ -155,12 +149,12 @@ final class Cluster implements AutoCloseable {
     }
 
     private void start(Instance instance, int zone, Map<String, String> labels) {
-        NodeConfig config =
-                NodeConfig.lan().cluster(NAME).key(KEY).bind(instance.host(), 7946).labels(labels);
-        RunningNode member =
-                application
-                        .getBean(NodeStarter.class)
-                        .start(config, () -> List.of(Address.parse(seed)));
+        NodeConfig config = NodeConfig.lan()
+                .cluster(NAME)
+                .key(KEY)
+                .bind(instance.host(), 7946)
+                .labels(labels);
+        RunningNode member = application.getBean(NodeStarter.class).start(config, () -> List.of(Address.parse(seed)));
         member.register(instance.withMetadata(Map.of("zone", ZONES.get(zone))));
         members.put(instance.id(), member);
     }
@@ -170,23 +164,17 @@ final class Cluster implements AutoCloseable {
         for (int i = 0; i < 10; i++) {
             assertThatIllegalStateException()
                     .isThrownBy(
-                            () ->
-                                    application
-                                            .getBean(LoadBalancerClient.class)
-                                            .execute(service, instance -> "answer"));
+                            () -> application.getBean(LoadBalancerClient.class).execute(service, instance -> "answer"));
         }
     }
 
     /** The instances whose ids match {@code failing} answer with an error. */
     private void call(String service, ServiceInstance chosen, String failing) {
-        Object answer =
-                chosen.getInstanceId().matches(failing)
-                        ? new ResponseData(HttpStatus.BAD_GATEWAY, null, null, null)
-                        : "answer";
+        Object answer = chosen.getInstanceId().matches(failing)
+                ? new ResponseData(HttpStatus.BAD_GATEWAY, null, null, null)
+                : "answer";
         try {
-            application
-                    .getBean(LoadBalancerClient.class)
-                    .execute(service, chosen, instance -> answer);
+            application.getBean(LoadBalancerClient.class).execute(service, chosen, instance -> answer);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -199,16 +187,12 @@ final class Cluster implements AutoCloseable {
      */
     void keepCalling(String service, String failing) {
         LoadBalancerClient balancer = application.getBean(LoadBalancerClient.class);
-        ServiceInstance bad =
-                application.getBean(DiscoveryClient.class).getInstances(service).stream()
-                        .filter(it -> it.getInstanceId().equals(failing))
-                        .findFirst()
-                        .orElseThrow();
+        ServiceInstance bad = application.getBean(DiscoveryClient.class).getInstances(service).stream()
+                .filter(it -> it.getInstanceId().equals(failing))
+                .findFirst()
+                .orElseThrow();
         calls.scheduleWithFixedDelay(
-                () -> call(service, balancer.choose(service), failing),
-                0,
-                20,
-                TimeUnit.MILLISECONDS);
+                () -> call(service, balancer.choose(service), failing), 0, 20, TimeUnit.MILLISECONDS);
         calls.scheduleWithFixedDelay(() -> call(service, bad, failing), 1, 1, TimeUnit.SECONDS);
     }
 
@@ -228,19 +212,16 @@ final class Cluster implements AutoCloseable {
      */
     void keepCallingFrom(String id, String service, String failing) {
         Balancer<CatalogEntry> balancer = newBalancer(id, service);
-        LongConsumer call =
-                now -> {
-                    CatalogEntry chosen = balancer.pick(List.of(), now).orElseThrow();
-                    boolean fails = chosen.instance().id().matches(failing);
-                    long millis = fails ? 2000 : 10 + 3 * service.length();
-                    balancer.start(chosen, now - millis * 1_000_000)
-                            .end(fails ? Outcome.TIMEOUT : Outcome.SUCCESS, now);
-                };
+        LongConsumer call = now -> {
+            CatalogEntry chosen = balancer.pick(List.of(), now).orElseThrow();
+            boolean fails = chosen.instance().id().matches(failing);
+            long millis = fails ? 2000 : 10 + 3 * service.length();
+            balancer.start(chosen, now - millis * 1_000_000).end(fails ? Outcome.TIMEOUT : Outcome.SUCCESS, now);
+        };
         for (int age = 150; age > 0; age--) {
             call.accept(System.nanoTime() - age * 200_000_000L);
         }
-        calls.scheduleAtFixedRate(
-                () -> call.accept(System.nanoTime()), 0, 200, TimeUnit.MILLISECONDS);
+        calls.scheduleAtFixedRate(() -> call.accept(System.nanoTime()), 0, 200, TimeUnit.MILLISECONDS);
         members.get(id).diagnostics().add(new NamedBalancer(service, balancer));
     }
 
@@ -255,24 +236,19 @@ final class Cluster implements AutoCloseable {
         long change = start - Duration.ofMinutes(4).toNanos();
         long pause = 8_000_000L * service.length();
         Map<CatalogEntry, Integer> counts = new HashMap<>();
-        LongConsumer call =
-                now -> {
-                    CatalogEntry chosen = balancer.pick(List.of(), now).orElseThrow();
-                    boolean isHit =
-                            counts.merge(chosen, 1, Integer::sum) % every == 0 && now > change;
-                    Outcome result = isHit ? outcome : Outcome.SUCCESS;
-                    balancer.start(
-                                    chosen,
-                                    now - (result == Outcome.SUCCESS ? pause / 2 : 3 * pause))
-                            .end(result, now);
-                };
+        LongConsumer call = now -> {
+            CatalogEntry chosen = balancer.pick(List.of(), now).orElseThrow();
+            boolean isHit = counts.merge(chosen, 1, Integer::sum) % every == 0 && now > change;
+            Outcome result = isHit ? outcome : Outcome.SUCCESS;
+            balancer.start(chosen, now - (result == Outcome.SUCCESS ? pause / 2 : 3 * pause))
+                    .end(result, now);
+        };
         long age = Duration.ofMinutes(15).toNanos();
         while (age > 0) {
             call.accept(start - age);
             age -= (long) (pause * (1 + 0.2 * Math.sin(age / 2e3 / pause)));
         }
-        calls.scheduleAtFixedRate(
-                () -> call.accept(System.nanoTime()), 0, pause, TimeUnit.NANOSECONDS);
+        calls.scheduleAtFixedRate(() -> call.accept(System.nanoTime()), 0, pause, TimeUnit.NANOSECONDS);
         members.get(id).diagnostics().add(new NamedBalancer(service, balancer));
     }
 
@@ -286,7 +262,8 @@ final class Cluster implements AutoCloseable {
 
     private Balancer<CatalogEntry> newBalancer(String id, String service) {
         RunningNode member = members.get(id);
-        await(node -> member.catalog().all(service).size() == node.catalog().all(service).size());
+        await(node -> member.catalog().all(service).size()
+                == node.catalog().all(service).size());
         Balancer<CatalogEntry> balancer =
                 new Balancer<>(it -> Target.of(it.instance()), Math::random, Duration.ZERO, false);
         balancer.update(member.select(service).candidates(), System.nanoTime());
@@ -302,10 +279,9 @@ final class Cluster implements AutoCloseable {
     void cutOff(String... ids) {
         application
                 .getBean(MemoryNetwork.class)
-                .partition(
-                        Stream.of(ids)
-                                .map(id -> members.get(id).self().address())
-                                .collect(Collectors.toSet()));
+                .partition(Stream.of(ids)
+                        .map(id -> members.get(id).self().address())
+                        .collect(Collectors.toSet()));
     }
 
     private RunningNode node() {
@@ -314,9 +290,7 @@ final class Cluster implements AutoCloseable {
 
     /** Lets the member of an instance announce a problem of its own. An empty detail ends it. */
     void announce(String id, ProblemKind kind, String detail) {
-        members.get(id)
-                .externalInstances()
-                .announce(kind, Optional.of(detail).filter(it -> !it.isEmpty()));
+        members.get(id).externalInstances().announce(kind, Optional.of(detail).filter(it -> !it.isEmpty()));
     }
 
     /** Changes the status of an instance. */
@@ -336,9 +310,7 @@ final class Cluster implements AutoCloseable {
         Duration roundTrip = Duration.ofMillis(82 + 90 * order);
         members.get(id)
                 .externalInstances()
-                .announce(
-                        new SiteLink(
-                                "east", site, order, state, Instant.now(), roundTrip, problem));
+                .announce(new SiteLink("east", site, order, state, Instant.now(), roundTrip, problem));
     }
 
     /**
@@ -370,31 +342,25 @@ final class Cluster implements AutoCloseable {
 
     /** Waits until the application knows this many instances that it can call. */
     void awaitCallable(int instances) {
-        await(
-                node ->
-                        node.catalog().services().stream()
-                                        .mapToInt(it -> node.select(it).entries().size())
-                                        .sum()
-                                == instances);
+        await(node -> node.catalog().services().stream()
+                        .mapToInt(it -> node.select(it).entries().size())
+                        .sum()
+                == instances);
     }
 
     /** Waits until the application knows that all live members have the same view. */
     void awaitAgreement() {
-        await(
-                node -> {
-                    members.values().stream()
-                            .filter(RunningNode::isRunning)
-                            .forEach(member -> member.checkNow(node.self().address()));
-                    return node.members().stream()
-                            .filter(it -> it.status().isLive() && !it.id().equals(node.self()))
-                            .allMatch(
-                                    it ->
-                                            TRUE.equals(
-                                                    node.diagnostics()
-                                                            .explain(it.id().address())
-                                                            .agreement()
-                                                            .isSame()));
-                });
+        await(node -> {
+            members.values().stream()
+                    .filter(RunningNode::isRunning)
+                    .forEach(member -> member.checkNow(node.self().address()));
+            return node.members().stream()
+                    .filter(it -> it.status().isLive() && !it.id().equals(node.self()))
+                    .allMatch(it -> TRUE.equals(node.diagnostics()
+                            .explain(it.id().address())
+                            .agreement()
+                            .isSame()));
+        });
     }
 
     private void await(Predicate<RunningNode> condition) {

@@ -3,12 +3,10 @@ package io.gossipdiscovery.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.InstanceStatus;
-
+import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-
-import java.time.Duration;
 
 /** The cluster page in a browser, while members come and go. */
 @RequiresChromium
@@ -67,9 +65,7 @@ class ClusterPageTest {
         browser.open(cluster.url("/actuator/gossip"));
 
         String list = "#called-less + ul ";
-        browser.await(
-                list + "[data-show='stock-3']",
-                "calls got an error, a 4xx or a redirect; on the others, 0 of");
+        browser.await(list + "[data-show='stock-3']", "calls got an error, a 4xx or a redirect; on the others, 0 of");
         browser.await(".large-tiles [data-show='stock-1']", "no requests measured");
         browser.await("h1", "gateway avoids stock-3.");
 
@@ -97,12 +93,11 @@ class ClusterPageTest {
         Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofSeconds(1))
-                .until(
-                        () -> {
-                            String shown = browser.text("#compare + div");
-                            browser.click("[data-settings]");
-                            return shown.contains("library");
-                        });
+                .until(() -> {
+                    String shown = browser.text("#compare + div");
+                    browser.click("[data-settings]");
+                    return shown.contains("library");
+                });
         assertPageIsClean();
     }
 

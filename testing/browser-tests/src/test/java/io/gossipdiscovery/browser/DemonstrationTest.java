@@ -3,11 +3,9 @@ package io.gossipdiscovery.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.demo.Demonstration;
-
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-
-import java.time.Duration;
 
 /** The demonstration of the README, with real processes and the cluster page in a browser. */
 @RequiresChromium
@@ -33,8 +31,7 @@ class DemonstrationTest {
         demonstration.press("k");
         browser.await(".rows", "Connection refused. Its process ended");
         Duration time = Duration.ofNanos(System.nanoTime() - start);
-        System.out.printf(
-                "%6d ms from the kill until the page shows the reason%n", time.toMillis());
+        System.out.printf("%6d ms from the kill until the page shows the reason%n", time.toMillis());
 
         browser.await("h1", "orders-3 has crashed");
         browser.await("h1", "Calls go to the other 2 instances of orders.");
@@ -49,8 +46,7 @@ class DemonstrationTest {
         demonstration.press("l");
         browser.await(".lanes", "Lane pr-42");
         browser.await(
-                "#called-less + ul [data-show='orders-4']",
-                "calls got an error, a 4xx or a redirect; on the others");
+                "#called-less + ul [data-show='orders-4']", "calls got an error, a 4xx or a redirect; on the others");
         browser.click(".service [data-service='orders']");
         browser.await(".callers [data-service='shop']", "errors");
         browser.await("aside .hints", "Seen from shop, it gets fewer calls");

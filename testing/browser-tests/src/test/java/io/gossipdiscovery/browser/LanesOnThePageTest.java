@@ -3,14 +3,12 @@ package io.gossipdiscovery.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.balancer.Outcome;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @RequiresChromium
 class LanesOnThePageTest {
@@ -53,18 +51,14 @@ class LanesOnThePageTest {
         browser.click("[data-service='orders']");
         browser.await(".callers [data-service='gateway']", "to lane pr-42");
         assertThat(browser.accessibilityProblems()).isEmpty();
-        Files.write(
-                Path.of("target", "lanes-" + instances + ".png"),
-                browser.picture("body", ".last-hour"));
+        Files.write(Path.of("target", "lanes-" + instances + ".png"), browser.picture("body", ".last-hour"));
         browser.click("aside [data-service='orders@pr-42']");
         browser.await(".callees [data-service='stock']", "100 % errors");
         browser.await("h1:not(.alarm, .amber)", "None of");
         assertThat(browser.text("h1")).doesNotContain("pr-");
         browser.useDarkPhone();
         browser.click("[data-close]");
-        Files.write(
-                Path.of("target", "lanes-phone-" + instances + ".png"),
-                browser.picture("body", ".last-hour"));
+        Files.write(Path.of("target", "lanes-phone-" + instances + ".png"), browser.picture("body", ".last-hour"));
         assertThat(browser.consoleMessages()).isEmpty();
     }
 }

@@ -5,7 +5,10 @@ import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.MemberDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
-
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -13,11 +16,6 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Serves the cluster page with hundreds of members. They are copies of {@code stock-1}, because so
@@ -41,7 +39,8 @@ class LargeClusterController {
     }
 
     @GetMapping(produces = "application/json")
-    @Nullable ClusterDescriptor report(
+    @Nullable
+    ClusterDescriptor report(
             @RequestParam(required = false) @Nullable String version,
             @RequestParam(required = false) @Nullable Boolean calls) {
         ClusterDescriptor real = endpoint.report(version, null, calls);
@@ -60,8 +59,7 @@ class LargeClusterController {
                 String name = service + "-" + i / SERVICES;
                 String host = "10.9." + i % SERVICES + "." + i / SERVICES;
                 members.add(copy(member, name, host + ":7946", service));
-                services.computeIfAbsent(service, it -> new ArrayList<>())
-                        .add(copy(instance, name, host));
+                services.computeIfAbsent(service, it -> new ArrayList<>()).add(copy(instance, name, host));
             }
         }
         return new ClusterDescriptor(
@@ -91,16 +89,15 @@ class LargeClusterController {
         List<CallGraph.ServiceMetrics> services = new ArrayList<>(real.services());
         CallGraph.ServiceMetrics first = services.get(0);
         for (int i = 0; i < SERVICES; i++) {
-            services.add(
-                    new CallGraph.ServiceMetrics(
-                            "service-" + i,
-                            first.source(),
-                            false,
-                            first.lastMinute(),
-                            first.completeSince(),
-                            first.chart(),
-                            List.of(),
-                            List.of()));
+            services.add(new CallGraph.ServiceMetrics(
+                    "service-" + i,
+                    first.source(),
+                    false,
+                    first.lastMinute(),
+                    first.completeSince(),
+                    first.chart(),
+                    List.of(),
+                    List.of()));
         }
         return new CallGraph(
                 real.time(),
@@ -122,12 +119,12 @@ class LargeClusterController {
 
     /** Explains {@code stock-1} instead of its copy. */
     @GetMapping("/members/{member}")
-    @Nullable Object explain(@PathVariable String member) {
+    @Nullable
+    Object explain(@PathVariable String member) {
         return endpoint.explain("members", "stock-1");
     }
 
-    private static MemberDescriptor copy(
-            MemberDescriptor member, String name, String address, String service) {
+    private static MemberDescriptor copy(MemberDescriptor member, String name, String address, String service) {
         return new MemberDescriptor(
                 name,
                 address,

@@ -6,13 +6,11 @@ import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink.State;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** The headline is the worst problem. A picture of each state is saved in {@code target}. */
 @RequiresChromium
@@ -37,10 +35,7 @@ class ProblemsOnThePageTest {
         cluster.start("edge", "1.0.0", 1, 1);
         cluster.start("reports", "1.0.0", 1, 1);
         cluster.start("stock", "5.0.3", 1, 2);
-        cluster.register(
-                "agent-1",
-                Instance.of("billing", "billing-1", "10.9.0.1", 80),
-                ExternalState.ELSEWHERE);
+        cluster.register("agent-1", Instance.of("billing", "billing-1", "10.9.0.1", 80), ExternalState.ELSEWHERE);
         cluster.awaitCallable(7);
         browser.open(cluster.url("/actuator/gossip"));
         browser.await("main:not(:has(#problems))", "All 6 services are up.");
@@ -48,20 +43,11 @@ class ProblemsOnThePageTest {
         browser.await(AMBER, "reports has no instance. Since");
 
         cluster.announce("edge-1", ProblemKind.BRIDGE_OPEN, "It asks for <b>no token</b>.");
-        awaitHeadline(
-                AMBER,
-                "The bridge edge-1 is open to everybody. It asks for <b>no token</b>.",
-                "open");
-        cluster.announce(
-                "stock-1",
-                ProblemKind.TCP_BLOCKED,
-                "10.1.0.2:7946 does not receive TCP data from stock-1.");
+        awaitHeadline(AMBER, "The bridge edge-1 is open to everybody. It asks for <b>no token</b>.", "open");
+        cluster.announce("stock-1", ProblemKind.TCP_BLOCKED, "10.1.0.2:7946 does not receive TCP data from stock-1.");
         awaitHeadline(AMBER, "10.1.0.2:7946 does not receive TCP data from stock-1.", "tcp");
         cluster.link("edge-1", "west", State.LINKED, "cannot connect to stock in west");
-        awaitHeadline(
-                AMBER,
-                "Site west is not fully usable. Reason: cannot connect to stock in west.",
-                "site");
+        awaitHeadline(AMBER, "Site west is not fully usable. Reason: cannot connect to stock in west.", "site");
         cluster.keepFailing("stock");
         cluster.kill("agent-1");
         browser.await(LIST, "No instance of billing is confirmed to be running. Since");
@@ -82,7 +68,6 @@ class ProblemsOnThePageTest {
     }
 
     private void save(String name) throws IOException {
-        Files.write(
-                Path.of("target", "problem-" + name + ".png"), browser.picture("body", ".counts"));
+        Files.write(Path.of("target", "problem-" + name + ".png"), browser.picture("body", ".counts"));
     }
 }

@@ -1,14 +1,13 @@
 package io.gossipdiscovery.browser;
 
-import org.junit.jupiter.api.extension.ConditionEvaluationResult;
-import org.junit.jupiter.api.extension.ExecutionCondition;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.extension.ExtensionContext;
-
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Skips a test class and prints a warning if this machine has no Chromium or no driver for it. */
 @Target(ElementType.TYPE)
@@ -23,11 +22,10 @@ import java.lang.annotation.Target;
                     && Browser.program("chromedriver").isPresent()) {
                 return ConditionEvaluationResult.enabled("Chromium is here");
             }
-            String reason =
-                    "Skipped "
-                            + context.getDisplayName()
-                            + ": found no chromium or no chromedriver. Debian has them in the"
-                            + " packages chromium and chromium-driver";
+            String reason = "Skipped "
+                    + context.getDisplayName()
+                    + ": found no chromium or no chromedriver. Debian has them in the"
+                    + " packages chromium and chromium-driver";
             if (context.getTestMethod().isEmpty()) {
                 System.err.println("\n*** " + reason + "\n");
             }

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-
-import java.util.Map;
 
 /** The page answers the first question on call: which services cannot be called? */
 @RequiresChromium
@@ -74,17 +72,14 @@ class ServicesOnThePageTest {
                 Instance.of("billing", "billing-1", "10.9.0.1", 80).withMetadata(notProbed),
                 ExternalState.ELSEWHERE);
         cluster.register(
-                "edge-1",
-                Instance.of("db", "db-1", "10.9.0.2", 5432).withMetadata(notProbed),
-                ExternalState.BESIDE);
+                "edge-1", Instance.of("db", "db-1", "10.9.0.2", 5432).withMetadata(notProbed), ExternalState.BESIDE);
         cluster.awaitCallable(5);
         browser.open(cluster.url("/actuator/gossip"));
         browser.await(CALM, "All 4 services are up.");
         browser.await(".large-tiles [data-show='billing-1']", "registered by edge-1");
 
         cluster.kill("edge-1");
-        browser.await(
-                ".large-tiles [data-show='billing-1']", "registered by edge-1, which has ended");
+        browser.await(".large-tiles [data-show='billing-1']", "registered by edge-1, which has ended");
         browser.click(".large-tiles [data-show='db-1'] small");
         browser.await("aside", "No live member registers it any more.");
         assertThat(browser.consoleMessages()).isEmpty();

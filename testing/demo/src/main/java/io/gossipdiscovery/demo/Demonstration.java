@@ -1,7 +1,6 @@
 package io.gossipdiscovery.demo;
 
 import io.gossipdiscovery.demo.Faults.Fault;
-
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
@@ -22,8 +21,7 @@ import java.util.stream.Collectors;
  * orders} as the user says. Without a terminal, it plays a short tour instead.
  */
 public final class Demonstration implements AutoCloseable {
-    private static final String KEYS =
-            """
+    private static final String KEYS = """
 
             Press a key, then Enter, and watch the page:
               k  kill an instance of orders
@@ -52,8 +50,7 @@ public final class Demonstration implements AutoCloseable {
     private final ScheduledExecutorService calls = Executors.newSingleThreadScheduledExecutor();
 
     /** The outcomes of the calls that are being counted. It stays full between two counts. */
-    private final BlockingQueue<CompletableFuture<String>> outcomes =
-            new ArrayBlockingQueue<>(CALLS_TO_COUNT);
+    private final BlockingQueue<CompletableFuture<String>> outcomes = new ArrayBlockingQueue<>(CALLS_TO_COUNT);
 
     public static void main(String[] args) {
         say("%nStarting shop. The logs are in %s.", SampleProcess.LOGS);
@@ -82,8 +79,7 @@ public final class Demonstration implements AutoCloseable {
         system.startOrders(3, CLUSTER);
         // The first call loads many classes, and further calls would queue up behind it.
         call().join();
-        calls.scheduleWithFixedDelay(
-                () -> outcomes.offer(call()), 0, 1000 / CALLS_PER_SECOND, TimeUnit.MILLISECONDS);
+        calls.scheduleWithFixedDelay(() -> outcomes.offer(call()), 0, 1000 / CALLS_PER_SECOND, TimeUnit.MILLISECONDS);
         say(
                 "shop now calls orders %d times a second. To call it yourself, open %s",
                 CALLS_PER_SECOND, system.shop().url());
@@ -113,8 +109,7 @@ public final class Demonstration implements AutoCloseable {
         countCalls();
         press("k");
         if (countCalls().containsKey(FAILED)) {
-            throw new IllegalStateException(
-                    "Calls failed after the kill. See " + SampleProcess.LOGS);
+            throw new IllegalStateException("Calls failed after the kill. See " + SampleProcess.LOGS);
         }
         press("n");
         countCalls();
@@ -132,11 +127,9 @@ public final class Demonstration implements AutoCloseable {
                 disturb(Fault.FAILING, "answers with status 500");
                 system.orders().stream()
                         .limit(1)
-                        .forEach(
-                                it ->
-                                        say(
-                                                "The page of orders itself shows whose calls fail: %s/actuator/gossip?service=orders",
-                                                it.url()));
+                        .forEach(it -> say(
+                                "The page of orders itself shows whose calls fail: %s/actuator/gossip?service=orders",
+                                it.url()));
             }
             case "p" -> failPartly();
             case "b" -> startBadRelease();
@@ -157,10 +150,9 @@ public final class Demonstration implements AutoCloseable {
         SampleSystem.await("enough calls").until(() -> outcomes.remainingCapacity() == 0);
         Map<String, Integer> counts = new TreeMap<>();
         outcomes.forEach(outcome -> counts.merge(outcome.join(), 1, Integer::sum));
-        String shares =
-                counts.entrySet().stream()
-                        .map(it -> it.getValue() + " " + it.getKey())
-                        .collect(Collectors.joining(", "));
+        String shares = counts.entrySet().stream()
+                .map(it -> it.getValue() + " " + it.getKey())
+                .collect(Collectors.joining(", "));
         say("    %d calls: %s", CALLS_TO_COUNT, shares);
         return counts;
     }

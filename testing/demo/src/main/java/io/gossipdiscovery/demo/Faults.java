@@ -5,7 +5,6 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,8 +34,7 @@ public final class Faults extends HttpFilter {
     private volatile Fault fault = Fault.NONE;
 
     @Override
-    protected void doFilter(
-            HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+    protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         String path = request.getRequestURI();
         if (path.startsWith(PATH) && request.getMethod().equals("POST")) {
@@ -55,7 +53,6 @@ public final class Faults extends HttpFilter {
     }
 
     private boolean failsNextCall() {
-        return fault == Fault.FAILING
-                || fault == Fault.PARTLY_FAILING && calls.incrementAndGet() % 4 == 0;
+        return fault == Fault.FAILING || fault == Fault.PARTLY_FAILING && calls.incrementAndGet() % 4 == 0;
     }
 }

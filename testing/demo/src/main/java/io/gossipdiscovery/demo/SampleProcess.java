@@ -1,10 +1,6 @@
 package io.gossipdiscovery.demo;
 
 import io.gossipdiscovery.processes.ChildProcess;
-
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -20,6 +16,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The sample's jar in a JVM of its own, with {@link Faults} added. It listens on 127.0.0.1 only.
@@ -44,10 +42,7 @@ final class SampleProcess {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        process =
-                ChildProcess.start(
-                        ChildProcess.jvm(arguments(profile, name, settings)),
-                        LOGS.resolve(name + ".log"));
+        process = ChildProcess.start(ChildProcess.jvm(arguments(profile, name, settings)), LOGS.resolve(name + ".log"));
     }
 
     private static List<String> arguments(String profile, String name, List<String> settings) {
@@ -106,13 +101,11 @@ final class SampleProcess {
 
     /** Sends a request. The result fails unless the response has the status 200. */
     CompletableFuture<JsonNode> send(String method, String path) {
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create(url() + path))
-                        .method(method, HttpRequest.BodyPublishers.noBody())
-                        .timeout(TIMEOUT)
-                        .build();
-        return CLIENT.sendAsync(request, HttpResponse.BodyHandlers.ofString())
-                .thenApply(SampleProcess::json);
+        HttpRequest request = HttpRequest.newBuilder(URI.create(url() + path))
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .timeout(TIMEOUT)
+                .build();
+        return CLIENT.sendAsync(request, HttpResponse.BodyHandlers.ofString()).thenApply(SampleProcess::json);
     }
 
     private static JsonNode json(HttpResponse<String> response) {

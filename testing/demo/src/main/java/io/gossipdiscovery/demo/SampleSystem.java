@@ -1,10 +1,5 @@
 package io.gossipdiscovery.demo;
 
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
-
-import tools.jackson.databind.JsonNode;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +7,9 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import tools.jackson.databind.JsonNode;
 
 /** One process of {@code shop}, and the processes of {@code orders} that it calls. */
 final class SampleSystem implements AutoCloseable {
@@ -53,10 +51,7 @@ final class SampleSystem implements AutoCloseable {
     String startLane(String setting) {
         String lane = "pr-" + (42 + lanes.size() / 2);
         List<String> settings =
-                List.of(
-                        setting,
-                        "--gossip.discovery.lane=" + lane,
-                        "--gossip.discovery.lane-services=orders");
+                List.of(setting, "--gossip.discovery.lane=" + lane, "--gossip.discovery.lane-services=orders");
         SampleProcess front = new SampleProcess("shop", "shop-" + lane, settings);
         lanes.add(front);
         lanes.add(new SampleProcess("orders", "orders-" + lane, settings));
@@ -88,10 +83,7 @@ final class SampleSystem implements AutoCloseable {
     }
 
     private Set<String> listed() {
-        return shop.get("/instances")
-                .valueStream()
-                .map(JsonNode::asString)
-                .collect(Collectors.toSet());
+        return shop.get("/instances").valueStream().map(JsonNode::asString).collect(Collectors.toSet());
     }
 
     static ConditionFactory await(String description) {

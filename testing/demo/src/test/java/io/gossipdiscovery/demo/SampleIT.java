@@ -3,14 +3,13 @@ package io.gossipdiscovery.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Runs the sample from end to end, with real processes. */
 class SampleIT {
@@ -26,8 +25,7 @@ class SampleIT {
     private static final String GRACE = "--gossip.discovery.shutdown.grace=30s";
 
     @AutoClose
-    private final SampleSystem system =
-            new SampleSystem(PORT + 0, SEEDS, CLUSTER, CONNECT_TIMEOUT, READ_TIMEOUT);
+    private final SampleSystem system = new SampleSystem(PORT + 0, SEEDS, CLUSTER, CONNECT_TIMEOUT, READ_TIMEOUT);
 
     private final SampleProcess shop = system.shop();
     private int calls;
@@ -61,36 +59,32 @@ class SampleIT {
     }
 
     private void killTheSecondInstance() {
-        system.endNewest(
-                process -> {
-                    process.kill();
-                    assertBothClientsReach("orders-1");
-                });
+        system.endNewest(process -> {
+            process.kill();
+            assertBothClientsReach("orders-1");
+        });
     }
 
     /** Calls until each instance has answered. A failed call fails the test at once. */
     private void assertBothClientsReach(String... instances) {
         for (String path : List.of("/", "/rest-template")) {
             Set<String> answered = new HashSet<>();
-            SampleSystem.await(path)
-                    .untilAsserted(
-                            () -> {
-                                for (int i = 0; i < 4; i++) {
-                                    answered.add(shop.get(path).get("servedBy").asString());
-                                    calls++;
-                                }
-                                assertThat(answered).containsExactlyInAnyOrder(instances);
-                            });
+            SampleSystem.await(path).untilAsserted(() -> {
+                for (int i = 0; i < 4; i++) {
+                    answered.add(shop.get(path).get("servedBy").asString());
+                    calls++;
+                }
+                assertThat(answered).containsExactlyInAnyOrder(instances);
+            });
         }
     }
 
     private void assertActuatorShowsHealthAndCalls() {
         assertThat(shop.get("/actuator/health").at("/components/gossip/status").asString())
                 .isEqualTo("UP");
-        assertThat(
-                        shop.get("/actuator/metrics/http.client.requests")
-                                .at("/measurements/0/value")
-                                .asInt())
+        assertThat(shop.get("/actuator/metrics/http.client.requests")
+                        .at("/measurements/0/value")
+                        .asInt())
                 .isEqualTo(calls);
         assertThatThrownBy(() -> shop.get("/actuator/env")).hasMessageContaining(" 404");
     }

@@ -3,6 +3,8 @@ package io.gossipdiscovery.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -10,9 +12,6 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import java.util.ArrayList;
-import java.util.List;
 
 @Tag("slow")
 class SwitchedOffSampleIT {
@@ -31,12 +30,7 @@ class SwitchedOffSampleIT {
     void shopCallsOrdersThroughTheFallback() {
         SampleProcess orders = start("orders", OFF, FALLBACK + "http://{service}");
         SampleProcess shop =
-                start(
-                        "shop",
-                        OFF,
-                        FALLBACK + orders.url(),
-                        SampleIT.CONNECT_TIMEOUT,
-                        SampleIT.READ_TIMEOUT);
+                start("shop", OFF, FALLBACK + orders.url(), SampleIT.CONNECT_TIMEOUT, SampleIT.READ_TIMEOUT);
 
         assertThat(shop.get("/").get("servedBy").asString()).isEqualTo(orders.name());
     }
@@ -52,8 +46,7 @@ class SwitchedOffSampleIT {
         "gossip.discovery.join.ready-seeds, 127.0.0.1:1, is set"
     })
     void aSwitchThatAotHasFrozenStopsTheStart(String property, String value, String fact) {
-        SampleProcess orders =
-                start("orders", "--" + property + "=" + value, FALLBACK + "http://{service}");
+        SampleProcess orders = start("orders", "--" + property + "=" + value, FALLBACK + "http://{service}");
 
         assertThatIllegalStateException()
                 .isThrownBy(orders::url)

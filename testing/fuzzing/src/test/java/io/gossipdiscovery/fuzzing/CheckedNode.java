@@ -36,9 +36,6 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.Visibility;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -53,33 +50,32 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** One node, and what must hold whatever happens to it. */
 final class CheckedNode implements Outbox, MemberListener {
     /** Takes the packets that a node sends. */
     interface Network {
-        void send(
-                CheckedNode from, TransportKind transport, Address to, Packet packet, byte[] bytes);
+        void send(CheckedNode from, TransportKind transport, Address to, Packet packet, byte[] bytes);
     }
 
     /** Short times, so that a member can be suspected, declared dead and forgotten in one run. */
-    private static final NodeConfig CONFIG =
-            NodeConfig.local()
-                    .with(SUSPICION_MINIMUM, Duration.ofMillis(500))
-                    .with(FROZEN_TIMEOUT, Duration.ofSeconds(2))
-                    .with(ISOLATION_TIMEOUT, Duration.ofSeconds(3))
-                    .with(FLAP_LIMIT, 1)
-                    .with(SYNC_QUIET, Duration.ofMillis(200))
-                    .with(SYNC_INTERVAL, Duration.ofMillis(500))
-                    .with(JOIN_INTERVAL, Duration.ofSeconds(2))
-                    .with(REJOIN_INTERVAL, Duration.ofSeconds(2))
-                    .with(FORGET_AFTER, Duration.ofSeconds(10));
+    private static final NodeConfig CONFIG = NodeConfig.local()
+            .with(SUSPICION_MINIMUM, Duration.ofMillis(500))
+            .with(FROZEN_TIMEOUT, Duration.ofSeconds(2))
+            .with(ISOLATION_TIMEOUT, Duration.ofSeconds(3))
+            .with(FLAP_LIMIT, 1)
+            .with(SYNC_QUIET, Duration.ofMillis(200))
+            .with(SYNC_INTERVAL, Duration.ofMillis(500))
+            .with(JOIN_INTERVAL, Duration.ofSeconds(2))
+            .with(REJOIN_INTERVAL, Duration.ofSeconds(2))
+            .with(FORGET_AFTER, Duration.ofSeconds(10));
 
     /** The order in which news about a member replaces older news. */
-    private static final Comparator<Member> BY_NEWS =
-            Comparator.<Member>comparingLong(member -> member.id().generation())
-                    .thenComparingLong(Member::incarnation)
-                    .thenComparing(Member::status);
+    private static final Comparator<Member> BY_NEWS = Comparator.<Member>comparingLong(
+                    member -> member.id().generation())
+            .thenComparingLong(Member::incarnation)
+            .thenComparing(Member::status);
 
     final Swim swim;
     private final Address address;
@@ -179,18 +175,14 @@ final class CheckedNode implements Outbox, MemberListener {
         Member self = members.get(0);
         require(self.id().equals(swim.self()), "does not list itself first:", self);
         require(self.id().address().equals(address), "has moved to", self);
-        require(
-                self.status() == (isLeaving ? MemberStatus.LEFT : MemberStatus.ALIVE),
-                "sees itself as",
-                self);
+        require(self.status() == (isLeaving ? MemberStatus.LEFT : MemberStatus.ALIVE), "sees itself as", self);
         require(members.size() <= MemberList.CAPACITY, "knows too many members");
         require(members.size() == reported.size(), "reported", reported);
         for (Member member : members) {
             Member last = reported.get(member.id().address());
             require(member.equals(last), "lists", member, "but reported", last);
             boolean isAcceptable =
-                    member.incarnation() <= WireFormat.MAX_COUNTER
-                            && version(member) <= WireFormat.MAX_COUNTER;
+                    member.incarnation() <= WireFormat.MAX_COUNTER && version(member) <= WireFormat.MAX_COUNTER;
             require(isAcceptable, "has a counter that others reject:", member);
         }
         if (hash(members) != swim.viewHash()) {
@@ -217,9 +209,7 @@ final class CheckedNode implements Outbox, MemberListener {
 
     private List<Rumor> view(long now) {
         byte[] request = Packets.write(Packets.PEER, 0, new Message.ViewRequest(), List.of());
-        return swim
-                .answerReader(now, address, ByteBuffer.wrap(request), any -> Optional.empty())
-                .stream()
+        return swim.answerReader(now, address, ByteBuffer.wrap(request), any -> Optional.empty()).stream()
                 .flatMap(part -> reader.read(TransportKind.TCP, address, part).rumors().stream())
                 .toList();
     }
@@ -228,7 +218,8 @@ final class CheckedNode implements Outbox, MemberListener {
         contentHashes.clear();
         for (Rumor rumor : view(0)) { // the time of a node never goes back, so 0 leaves it as it is
             if (rumor instanceof Rumor.Metadata metadata) {
-                contentHashes.put(metadata.about(), MemberMetadata.read(metadata).hash());
+                contentHashes.put(
+                        metadata.about(), MemberMetadata.read(metadata).hash());
             }
         }
     }

@@ -11,7 +11,6 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeMetadata;
-
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -76,11 +75,11 @@ final class FuzzedPair implements CheckedNode.Network {
 
     private void register(int port) {
         if (!node.isLeaving()) {
-            instances =
-                    port == 0 ? List.of() : List.of(Instance.of("orders", "1", "10.0.0.1", port));
+            instances = port == 0 ? List.of() : List.of(Instance.of("orders", "1", "10.0.0.1", port));
             node.swim.setRecords(
                     now,
-                    Packets.records(new NodeMetadata(1, new TreeMap<>(), instances)).records());
+                    Packets.records(new NodeMetadata(1, new TreeMap<>(), instances))
+                            .records());
         }
     }
 
@@ -133,8 +132,7 @@ final class FuzzedPair implements CheckedNode.Network {
     }
 
     @Override
-    public void send(
-            CheckedNode from, TransportKind transport, Address to, Packet packet, byte[] bytes) {
+    public void send(CheckedNode from, TransportKind transport, Address to, Packet packet, byte[] bytes) {
         if (from == node && packet.message() instanceof Message.Ping ping) {
             pings.put(to, ping.sequence());
         } else if (from == node && packet.message() instanceof Message.PingRequest request) {
@@ -189,10 +187,9 @@ final class FuzzedPair implements CheckedNode.Network {
         Member truth = other.self();
         for (Member seen : one.members()) {
             if (seen.id().equals(truth.id())) {
-                boolean isRight =
-                        seen.status() == truth.status()
-                                && seen.incarnation() == truth.incarnation()
-                                && CheckedNode.version(seen) == CheckedNode.version(truth);
+                boolean isRight = seen.status() == truth.status()
+                        && seen.incarnation() == truth.incarnation()
+                        && CheckedNode.version(seen) == CheckedNode.version(truth);
                 one.require(isRight, "sees", seen, "and not", truth);
                 return;
             }

@@ -3,7 +3,6 @@ package io.gossipdiscovery.fuzzing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-
 import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.catalog.records.RecordCodec;
@@ -14,12 +13,10 @@ import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.junit.jupiter.api.Assertions;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Metadata is rejected, or writing it again gives the same metadata. */
 class MetadataFuzzTest {
@@ -30,8 +27,8 @@ class MetadataFuzzTest {
     @MethodSource("samples")
     @FuzzTest
     void anyBytesAreReadOrRejected(byte[] bytes) {
-        NodeMetadata metadata =
-                decode(bytes, reason -> assertThat(TextSanitizer.isPrintable(reason)).isTrue());
+        NodeMetadata metadata = decode(
+                bytes, reason -> assertThat(TextSanitizer.isPrintable(reason)).isTrue());
         if (metadata != null) {
             assertThat(decode(encode(metadata), Assertions::fail)).isEqualTo(metadata);
         }
@@ -47,19 +44,15 @@ class MetadataFuzzTest {
             return null;
         }
         records.records().forEach(RecordCodec.HINTS::decodedBytes);
-        MemberListener listener =
-                new MemberListener() {
-                    @Override
-                    public void recordDropped(NodeId owner, String reason) {
-                        dropped.accept(reason);
-                    }
-                };
-        MemberDecoder decoder =
-                new MemberDecoder(Packets.SELF.address(), it -> it.accept(listener));
+        MemberListener listener = new MemberListener() {
+            @Override
+            public void recordDropped(NodeId owner, String reason) {
+                dropped.accept(reason);
+            }
+        };
+        MemberDecoder decoder = new MemberDecoder(Packets.SELF.address(), it -> it.accept(listener));
         decoder.snapshotChanged(
-                null,
-                new MemberSnapshot(
-                        Packets.PEER, MemberStatus.ALIVE, 1, records, false, false, false));
+                null, new MemberSnapshot(Packets.PEER, MemberStatus.ALIVE, 1, records, false, false, false));
         return decoder.members().get(0).metadata().orElseThrow();
     }
 }

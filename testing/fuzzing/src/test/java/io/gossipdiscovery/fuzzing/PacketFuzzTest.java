@@ -3,21 +3,18 @@ package io.gossipdiscovery.fuzzing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
-
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A packet is rejected, or writing it again gives the same packet. */
 class PacketFuzzTest {
@@ -35,12 +32,7 @@ class PacketFuzzTest {
         if (packet == null) {
             return;
         }
-        byte[] written =
-                Packets.write(
-                        packet.sender(),
-                        packet.targetGeneration(),
-                        packet.message(),
-                        packet.rumors());
+        byte[] written = Packets.write(packet.sender(), packet.targetGeneration(), packet.message(), packet.rumors());
         Packet again = read(written);
         assertThat(again).isNotNull();
         assertThat(again.sender()).isEqualTo(packet.sender());
@@ -61,12 +53,9 @@ class PacketFuzzTest {
         boolean areEqual = some.size() == others.size();
         for (int i = 0; areEqual && i < some.size(); i++) {
             // Records compare arrays by identity.
-            areEqual =
-                    some.get(i) instanceof Rumor.MetadataRumor
-                            ? Arrays.equals(
-                                    RumorCodec.encode(some.get(i)),
-                                    RumorCodec.encode(others.get(i)))
-                            : some.get(i).equals(others.get(i));
+            areEqual = some.get(i) instanceof Rumor.MetadataRumor
+                    ? Arrays.equals(RumorCodec.encode(some.get(i)), RumorCodec.encode(others.get(i)))
+                    : some.get(i).equals(others.get(i));
         }
         return areEqual;
     }

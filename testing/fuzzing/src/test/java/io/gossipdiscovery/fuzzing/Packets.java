@@ -20,7 +20,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.SiteLink;
-
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,52 +51,38 @@ final class Packets {
      */
     static Stream<byte[]> samples() {
         List<Message.EventItem> events =
-                List.of(
-                        new Message.Published("e", new byte[] {1}),
-                        new Message.PublisherEnded(OTHER, 1, 0));
-        List<Message> messages =
-                List.of(
-                        new Message.Ping(0, 0, 1),
-                        new Message.PingRequest(1, OTHER),
-                        new Message.Ack(0, 0, 1),
-                        new Message.Nack(0),
-                        new Message.Gossip(),
-                        new Message.Pull(0),
-                        new Message.SyncRequest(1, 1, false, Collections.nCopies(64, (short) 1)),
-                        new Message.SyncReply(0, 6, BitSet.valueOf(new long[] {-1})),
-                        new Message.Announcement(),
-                        new Message.MetadataRequest(List.of(SELF, OTHER)),
-                        new Message.Replaced(0, PEER.generation()),
-                        new Message.ViewRequest(),
-                        new Message.ReadRequest(
-                                new ReadOnlyRequest.Details(OTHER.address()).encode()),
-                        new Message.Unreachable("10.0.0.1", 8080),
-                        new Message.Events(1, 1, 2, 1, true, events),
-                        new Message.EventRequest(0, 1),
-                        new Message.Query(1, "q", new byte[] {1}),
-                        new Message.QueryResponse(1, new byte[] {1}),
-                        new Message.ReadResponse(0, true, new byte[] {1}));
-        List<Rumor> rumors =
-                List.of(
-                        new Rumor.Alive(OTHER, 1),
-                        new Rumor.Suspect(SELF, 1, PEER, NO_REPLY),
-                        new Rumor.Dead(OTHER, 1, PEER, 0, FailureEvidence.CONNECTION_REFUSED, SELF),
-                        new Rumor.Left(OTHER, 1, 0),
-                        records(metadata()).toRumor(PEER),
-                        new Rumor.MetadataVersion(OTHER, 1),
-                        records(metadata().next(List.of()))
-                                .toDelta(PEER, 1, List.of(new RecordKey(1, 0))));
+                List.of(new Message.Published("e", new byte[] {1}), new Message.PublisherEnded(OTHER, 1, 0));
+        List<Message> messages = List.of(
+                new Message.Ping(0, 0, 1),
+                new Message.PingRequest(1, OTHER),
+                new Message.Ack(0, 0, 1),
+                new Message.Nack(0),
+                new Message.Gossip(),
+                new Message.Pull(0),
+                new Message.SyncRequest(1, 1, false, Collections.nCopies(64, (short) 1)),
+                new Message.SyncReply(0, 6, BitSet.valueOf(new long[] {-1})),
+                new Message.Announcement(),
+                new Message.MetadataRequest(List.of(SELF, OTHER)),
+                new Message.Replaced(0, PEER.generation()),
+                new Message.ViewRequest(),
+                new Message.ReadRequest(new ReadOnlyRequest.Details(OTHER.address()).encode()),
+                new Message.Unreachable("10.0.0.1", 8080),
+                new Message.Events(1, 1, 2, 1, true, events),
+                new Message.EventRequest(0, 1),
+                new Message.Query(1, "q", new byte[] {1}),
+                new Message.QueryResponse(1, new byte[] {1}),
+                new Message.ReadResponse(0, true, new byte[] {1}));
+        List<Rumor> rumors = List.of(
+                new Rumor.Alive(OTHER, 1),
+                new Rumor.Suspect(SELF, 1, PEER, NO_REPLY),
+                new Rumor.Dead(OTHER, 1, PEER, 0, FailureEvidence.CONNECTION_REFUSED, SELF),
+                new Rumor.Left(OTHER, 1, 0),
+                records(metadata()).toRumor(PEER),
+                new Rumor.MetadataVersion(OTHER, 1),
+                records(metadata().next(List.of())).toDelta(PEER, 1, List.of(new RecordKey(1, 0))));
         return Stream.concat(
-                messages.stream()
-                        .map(message -> write(PEER, SELF.generation(), message, List.of())),
-                rumors.stream()
-                        .map(
-                                rumor ->
-                                        write(
-                                                PEER,
-                                                SELF.generation(),
-                                                new Message.Gossip(),
-                                                List.of(rumor))));
+                messages.stream().map(message -> write(PEER, SELF.generation(), message, List.of())),
+                rumors.stream().map(rumor -> write(PEER, SELF.generation(), new Message.Gossip(), List.of(rumor))));
     }
 
     static MemberMetadata records(NodeMetadata it) {
@@ -110,26 +95,14 @@ final class Packets {
 
     static NodeMetadata metadata() {
         Instance instance =
-                Instance.of("orders", "1", "10.0.0.2", 8080)
-                        .withVersion("1.0")
-                        .withMetadata(Map.of("k", "v"));
-        var external =
-                new ExternalInstance(
-                        Instance.of("db", "1", "10.0.0.3", 5432), ExternalState.BESIDE, 1, false);
+                Instance.of("orders", "1", "10.0.0.2", 8080).withVersion("1.0").withMetadata(Map.of("k", "v"));
+        var external = new ExternalInstance(Instance.of("db", "1", "10.0.0.3", 5432), ExternalState.BESIDE, 1, false);
         return new NodeMetadata(
                 1,
                 new TreeMap<>(Map.of("zone", "a")),
                 List.of(instance),
                 List.of(external),
-                List.of(
-                        new SiteLink(
-                                "eu",
-                                "us",
-                                0,
-                                SiteLink.State.LINKED,
-                                Instant.EPOCH,
-                                Duration.ZERO,
-                                "")));
+                List.of(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, "")));
     }
 
     static byte[] write(NodeId sender, long targetGeneration, Message message, List<Rumor> rumors) {

@@ -1,15 +1,12 @@
 package io.gossipdiscovery.fuzzing;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-
 import io.gossipdiscovery.fuzzing.Step.Kind;
-
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Random packets and faults must not break the invariants of a node. Afterwards, it must be a

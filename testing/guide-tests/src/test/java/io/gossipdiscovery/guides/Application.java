@@ -1,7 +1,8 @@
 package io.gossipdiscovery.guides;
 
 import jakarta.servlet.http.HttpServletRequest;
-
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
@@ -12,9 +13,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
-
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Stands for the reader's application, and knows no registry. If the setting {@code calls} names a
@@ -39,10 +37,7 @@ class Application {
             Application application = context.getBean(Application.class);
             Executors.newSingleThreadScheduledExecutor()
                     .scheduleWithFixedDelay(
-                            () -> System.out.println(CALL + application.call(service)),
-                            0,
-                            40,
-                            TimeUnit.MILLISECONDS);
+                            () -> System.out.println(CALL + application.call(service)), 0, 40, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -61,7 +56,8 @@ class Application {
     @GetMapping("/call/{service}")
     String call(@PathVariable("service") String service) {
         try {
-            RestClient client = context.getBean("loadBalanced", RestClient.Builder.class).build();
+            RestClient client =
+                    context.getBean("loadBalanced", RestClient.Builder.class).build();
             return client.get().uri("http://" + service + "/origin").retrieve().body(String.class);
         } catch (RuntimeException e) {
             return FAILED + e;

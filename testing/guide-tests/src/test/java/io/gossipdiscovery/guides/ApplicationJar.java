@@ -2,10 +2,6 @@ package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.EUREKA_SERVER;
 
-import org.springframework.boot.SpringApplication;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.cloud.netflix.eureka.server.EnableEurekaServer;
-
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +16,9 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cloud.netflix.eureka.server.EnableEurekaServer;
 
 /** Builds the executable jars that stand for the reader's applications. */
 final class ApplicationJar {
@@ -31,10 +30,8 @@ final class ApplicationJar {
      * @param settings the YAML documents of its {@code application.yaml}
      */
     static void write(Path file, String name, Set<Dependency> dependencies, String... settings) {
-        Class<?> main =
-                dependencies.contains(EUREKA_SERVER) ? EurekaServer.class : Application.class;
-        String yaml =
-                "spring.application.name: " + name + "\n---\n" + String.join("\n---\n", settings);
+        Class<?> main = dependencies.contains(EUREKA_SERVER) ? EurekaServer.class : Application.class;
+        String yaml = "spring.application.name: " + name + "\n---\n" + String.join("\n---\n", settings);
         write(file, main.getName(), classPath(dependencies), yaml);
     }
 
@@ -54,8 +51,9 @@ final class ApplicationJar {
     }
 
     static String classPath(Set<Dependency> dependencies) {
-        List<Dependency> unwanted =
-                Stream.of(Dependency.values()).filter(it -> !dependencies.contains(it)).toList();
+        List<Dependency> unwanted = Stream.of(Dependency.values())
+                .filter(it -> !dependencies.contains(it))
+                .toList();
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
                 .filter(jar -> unwanted.stream().noneMatch(it -> it.includes(jar)))

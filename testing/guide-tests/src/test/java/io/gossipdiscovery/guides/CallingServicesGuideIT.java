@@ -1,14 +1,12 @@
 package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.STARTER;
-
 import static org.assertj.core.api.Assertions.assertThat;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("release")
 class CallingServicesGuideIT extends GuideWalkthrough {
@@ -19,8 +17,7 @@ class CallingServicesGuideIT extends GuideWalkthrough {
 
     @Test
     void eachClientReachesTheInstanceThatIsNoCanary() throws IOException {
-        String endpoints =
-                """
+        String endpoints = """
         @RestController
         record Calls(RestClient.Builder builder, RestTemplate template, OrdersClient client) {
             @GetMapping("/latest") String latest() { return "books"; }
@@ -32,11 +29,7 @@ class CallingServicesGuideIT extends GuideWalkthrough {
         }
         """;
         ExampleCode.application(
-                        text(
-                                "RestClient.Builder",
-                                "RestTemplate",
-                                "@EventListener",
-                                "InstanceFilter"),
+                        text("RestClient.Builder", "RestTemplate", "@EventListener", "InstanceFilter"),
                         text("OrdersClient", "InstancesController") + endpoints)
                 .build(
                         network,
@@ -50,7 +43,6 @@ class CallingServicesGuideIT extends GuideWalkthrough {
         laptop.start("java -jar orders.jar").awaitOutput("orders has 1 instances");
 
         laptop.awaitOutput("curl -fsS localhost:8080/calls", "books books books");
-        assertThat(laptop.run("curl -fsS localhost:8080/instances"))
-                .isEqualTo("[\"http://127.0.0.1:8080\"]");
+        assertThat(laptop.run("curl -fsS localhost:8080/instances")).isEqualTo("[\"http://127.0.0.1:8080\"]");
     }
 }

@@ -2,19 +2,16 @@ package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 import static io.gossipdiscovery.guides.Network.eventually;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.processes.ChildProcess;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("release")
 class CommandLineGuideIT extends GuideWalkthrough {
@@ -22,8 +19,7 @@ class CommandLineGuideIT extends GuideWalkthrough {
      * Creates a Maven repository in which this build is the latest release. All other groups are
      * shared.
      */
-    private static final String REPOSITORY =
-            """
+    private static final String REPOSITORY = """
             shared="%s" version="%s" jar="%s"
             folder=repository/io/gossipdiscovery/gossip-discovery-cli/$version
             mkdir -p $folder
@@ -41,24 +37,12 @@ class CommandLineGuideIT extends GuideWalkthrough {
     void theCommandCanBeInstalled() throws IOException {
         String changelog = Files.readString(Path.of("../../CHANGELOG.md"));
         String release = changelog.replaceFirst("(?s).*?\n## (\\d\\S+).*", "$1");
-        String script =
-                "cd; mkdir .mvn\n"
-                        + REPOSITORY.formatted(
-                                System.getProperty("maven.repo.local"), release, Network.GOSSIP_JAR)
-                        + page.block("dependency:copy").text();
+        String script = "cd; mkdir .mvn\n"
+                + REPOSITORY.formatted(System.getProperty("maven.repo.local"), release, Network.GOSSIP_JAR)
+                + page.block("dependency:copy").text();
 
-        ChildProcess.Result result =
-                ChildProcess.run(
-                        "",
-                        List.of(
-                                "env",
-                                "HOME=" + network.directory(),
-                                "bash",
-                                "-e",
-                                "-O",
-                                "expand_aliases",
-                                "-c",
-                                script));
+        ChildProcess.Result result = ChildProcess.run(
+                "", List.of("env", "HOME=" + network.directory(), "bash", "-e", "-O", "expand_aliases", "-c", script));
 
         assertThat(result.exitCode()).as(result.output()).isZero();
         assertThat(result.output()).contains(System.getProperty("project.version"));
@@ -81,8 +65,7 @@ class CommandLineGuideIT extends GuideWalkthrough {
 
     @Test
     void theCommandShowsWhoCallsWhat() throws IOException {
-        String endpoint =
-                """
+        String endpoint = """
                 @RestController
                 record Calls(org.springframework.cloud.client.loadbalancer.LoadBalancerClient balancer) {
                     @GetMapping("/call") String call() throws Exception { return balancer.execute("orders", it -> "called"); }
@@ -101,22 +84,16 @@ class CommandLineGuideIT extends GuideWalkthrough {
 
     @Test
     void aReadOnlyKeyShowsARemoteCluster() {
-        on("10.0.0.8")
-                .run(CREATE_KEY + "; gossip read-only-key --key-file cluster.key > read-only.key");
+        on("10.0.0.8").run(CREATE_KEY + "; gossip read-only-key --key-file cluster.key > read-only.key");
         on("10.0.0.8").start("gossip agent --cluster shop --bind 10.0.0.8 --key-file cluster.key");
 
-        eventually(
-                () ->
-                        assertThat(on("10.0.0.1").run(page.block("read-only.key")))
-                                .contains("10.0.0.8:7946"));
+        eventually(() ->
+                assertThat(on("10.0.0.1").run(page.block("read-only.key"))).contains("10.0.0.8:7946"));
     }
 
     private static Server startService(Machine machine, String name, int port) {
         return machine.startApplication(
-                        name,
-                        Set.of(STARTER),
-                        "spring.application.version: '1.5'",
-                        "server.port: " + port)
+                        name, Set.of(STARTER), "spring.application.version: '1.5'", "server.port: " + port)
                 .awaitOutput("Started Application");
     }
 }

@@ -2,11 +2,10 @@ package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("release")
 class ConfigureGuideIT extends GuideWalkthrough {

@@ -2,12 +2,11 @@ package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("release")
 class EventsGuideIT extends GuideWalkthrough {
@@ -18,8 +17,7 @@ class EventsGuideIT extends GuideWalkthrough {
 
     @Test
     void anEventAQueryAndARefreshReachBothInstances() throws IOException {
-        ExampleCode.application(
-                        "", text("PricesController", "StockConfiguration", "StockController"))
+        ExampleCode.application("", text("PricesController", "StockConfiguration", "StockController"))
                 .build(
                         network,
                         "shop.jar",
@@ -29,9 +27,7 @@ class EventsGuideIT extends GuideWalkthrough {
                         "management.endpoints.web.exposure.include: busrefresh");
         Machine laptop = on("10.0.0.8");
         List<Server> shops =
-                List.of(
-                        laptop.start("java -jar shop.jar"),
-                        laptop.start("java -jar shop.jar --server.port=8081"));
+                List.of(laptop.start("java -jar shop.jar"), laptop.start("java -jar shop.jar --server.port=8081"));
         shops.forEach(it -> it.awaitOutput("Started Main"));
 
         laptop.awaitOutput("curl -fsS localhost:8080/stock/shoes", "[7,7]");

@@ -8,14 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.regex.Pattern;
-
 import javax.tools.ToolProvider;
 
 /** Compiles the Java blocks of a page, after adding what the reader's IDE would add. */
 final class ExampleCode {
     private static final Pattern PUBLIC_CLASS = Pattern.compile("public class (\\w+)");
-    private static final String CORE_IMPORTS =
-            """
+    private static final String CORE_IMPORTS = """
         import static java.nio.charset.StandardCharsets.UTF_8;
         import io.gossipdiscovery.*;
         import io.gossipdiscovery.catalog.*;
@@ -28,8 +26,7 @@ final class ExampleCode {
         import java.util.*;
         import java.util.concurrent.*;
         """;
-    private static final String SPRING_IMPORTS =
-            """
+    private static final String SPRING_IMPORTS = """
         import io.gossipdiscovery.spring.discovery.*;
         import io.gossipdiscovery.spring.events.*;
         import io.gossipdiscovery.spring.registration.*;
@@ -74,49 +71,34 @@ final class ExampleCode {
 
     /** The statements of a main method. */
     static ExampleCode statements(String imports, String statements) {
-        return file(
-                imports
-                        + "public class Main { public static void main(String[] args) throws Exception {\n"
-                        + statements
-                        + "}}");
+        return file(imports
+                + "public class Main { public static void main(String[] args) throws Exception {\n"
+                + statements
+                + "}}");
     }
 
     /**
      * A Spring Boot application with these methods in its main class, and these types beside it.
      */
     static ExampleCode application(String methods, String types) {
-        return file(
-                CORE_IMPORTS
-                        + SPRING_IMPORTS
-                        + """
+        return file(CORE_IMPORTS + SPRING_IMPORTS + """
         @SpringBootApplication
         public class Main {
             public static void main(String[] args) { SpringApplication.run(Main.class, args); }
             %s
         }
-        """
-                                .formatted(methods)
-                        + types);
+        """.formatted(methods) + types);
     }
 
     /** Writes an executable jar with this name to the network's directory. */
-    void build(Network network, String jar, Set<Dependency> dependencies, String... settings)
-            throws IOException {
-        String main = PUBLIC_CLASS.matcher(source).results().findFirst().orElseThrow().group(1);
+    void build(Network network, String jar, Set<Dependency> dependencies, String... settings) throws IOException {
+        String main =
+                PUBLIC_CLASS.matcher(source).results().findFirst().orElseThrow().group(1);
         Path classes = Files.createTempDirectory(network.directory(), "classes");
         Path file = Files.writeString(classes.resolve(main + ".java"), source);
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        int exitCode =
-                ToolProvider.getSystemJavaCompiler()
-                        .run(
-                                null,
-                                errors,
-                                errors,
-                                "-proc:none",
-                                "-parameters",
-                                "-d",
-                                classes.toString(),
-                                file.toString());
+        int exitCode = ToolProvider.getSystemJavaCompiler()
+                .run(null, errors, errors, "-proc:none", "-parameters", "-d", classes.toString(), file.toString());
         assertThat(exitCode).as("%s", errors).isZero();
         ApplicationJar.write(
                 network.directory().resolve(jar),

@@ -4,14 +4,11 @@ import static io.gossipdiscovery.guides.Dependency.CONSUL;
 import static io.gossipdiscovery.guides.Dependency.MIGRATION;
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 import static io.gossipdiscovery.guides.Network.eventually;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.GuidePage.Block;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 class FromConsulGuideIT extends GuideWalkthrough {
 
@@ -35,16 +32,13 @@ class FromConsulGuideIT extends GuideWalkthrough {
         eventually(() -> assertThat(machine.run(progress.text())).isEqualTo("1 stock only-consul"));
         machine.run("consul services deregister -id stock");
 
-        Server both =
-                machine.startApplication("orders", Set.of(CONSUL, STARTER, MIGRATION), settings);
+        Server both = machine.startApplication("orders", Set.of(CONSUL, STARTER, MIGRATION), settings);
         Server gossipOnly = on("10.0.0.9").startApplication("orders", Set.of(STARTER), settings);
         machine.check(progress);
         gossipOnly.awaitOutput("Started Application");
-        eventually(
-                () ->
-                        assertThat(on("10.0.0.1").run(page.block("gossip services --")))
-                                .containsPattern("10.0.0.8:8080 +up")
-                                .containsPattern("10.0.0.9:8080 +up"));
+        eventually(() -> assertThat(on("10.0.0.1").run(page.block("gossip services --")))
+                .containsPattern("10.0.0.8:8080 +up")
+                .containsPattern("10.0.0.9:8080 +up"));
 
         both.stop();
         eventually(() -> assertThat(machine.run(progress.text())).isEmpty());

@@ -5,17 +5,14 @@ import static io.gossipdiscovery.guides.Dependency.EUREKA_SERVER;
 import static io.gossipdiscovery.guides.Dependency.MIGRATION;
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 import static io.gossipdiscovery.guides.Network.eventually;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.GuidePage.Block;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("release")
 class FromEurekaGuideIT extends GuideWalkthrough {
@@ -23,8 +20,7 @@ class FromEurekaGuideIT extends GuideWalkthrough {
     private static final Set<Dependency> BOTH = Set.of(EUREKA_CLIENT, STARTER, MIGRATION);
     private static final Set<Dependency> NEW = Set.of(STARTER);
 
-    private static final String SERVER_SETTINGS =
-            """
+    private static final String SERVER_SETTINGS = """
             server.port: 8761
             eureka.instance.hostname: localhost
             eureka.client: {register-with-eureka: false, fetch-registry: false}
@@ -32,8 +28,7 @@ class FromEurekaGuideIT extends GuideWalkthrough {
             """;
 
     /** With such short caches, a list that is wrong for a second makes calls fail. */
-    private static final String CLIENT_SETTINGS =
-            """
+    private static final String CLIENT_SETTINGS = """
             eureka.client.service-url.defaultZone: http://eureka.example.com:8761/eureka/
             eureka.client.registry-fetch-interval-seconds: 1
             eureka.instance.lease-renewal-interval-in-seconds: 3
@@ -111,11 +106,9 @@ class FromEurekaGuideIT extends GuideWalkthrough {
     }
 
     private void awaitUpInGossip(String first, String second) {
-        eventually(
-                () ->
-                        assertThat(admin().run(page.block("gossip services --")))
-                                .containsPattern(first + ":8080 +up")
-                                .containsPattern(second + ":8080 +up"));
+        eventually(() -> assertThat(admin().run(page.block("gossip services --")))
+                .containsPattern(first + ":8080 +up")
+                .containsPattern(second + ":8080 +up"));
     }
 
     private Machine admin() {

@@ -1,15 +1,13 @@
 package io.gossipdiscovery.guides;
 
 import io.gossipdiscovery.network.GuidePage;
-
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
-
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Follows one page of the guides. Each test gets a new network, and together the tests must run

@@ -2,24 +2,20 @@ package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.RESILIENCE4J;
 import static io.gossipdiscovery.guides.Dependency.STARTER;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.GuidePage;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("release")
 class LanesGuideIT extends GuideWalkthrough {
 
-    private static final String CALLS_ON_OTHER_THREADS =
-            """
+    private static final String CALLS_ON_OTHER_THREADS = """
             @GetMapping("/limiter")
             @TimeLimiter(name = "orders")
             public CompletableFuture<String> limiter() {
@@ -80,8 +76,7 @@ class LanesGuideIT extends GuideWalkthrough {
         String link = "curl -fsS localhost:8084";
         laptop.awaitOutput("curl -fsS localhost:8080", "two books");
         // A lane call before this point would fail, and could count for the first run.
-        laptop.awaitOutput(
-                "gossip wait shop --lane pr-42; gossip wait orders --lane pr-42", "orders");
+        laptop.awaitOutput("gossip wait shop --lane pr-42; gossip wait orders --lane pr-42", "orders");
         assertThat(laptop.run(inLane)).contains("three books");
 
         // Each run begins right after a call that has reached the lane.
@@ -99,17 +94,13 @@ class LanesGuideIT extends GuideWalkthrough {
 
     /** Replaces the shop by one that uses Resilience4j, and propagates as the guide says. */
     private void buildResilientShop() throws IOException {
-        String imports =
-                """
+        String imports = """
                 import io.github.resilience4j.bulkhead.annotation.Bulkhead;
                 import io.github.resilience4j.timelimiter.annotation.TimeLimiter;
                 import java.util.concurrent.CompletableFuture;
                 """;
         String shop = start.block("class ShopApplication").text();
-        ExampleCode.file(
-                        imports
-                                + shop.replace(
-                                        "@GetMapping", CALLS_ON_OTHER_THREADS + "@GetMapping"))
+        ExampleCode.file(imports + shop.replace("@GetMapping", CALLS_ON_OTHER_THREADS + "@GetMapping"))
                 .build(
                         network,
                         "shop.jar",
@@ -123,9 +114,12 @@ class LanesGuideIT extends GuideWalkthrough {
         String orders = start.block("class OrdersApplication").text();
         String name = start.block("name: orders").text();
         ExampleCode.file(orders).build(network, "orders.jar", Set.of(STARTER), name);
-        ExampleCode.file(orders.replace("two", "three"))
-                .build(network, "changed-orders.jar", Set.of(STARTER), name);
+        ExampleCode.file(orders.replace("two", "three")).build(network, "changed-orders.jar", Set.of(STARTER), name);
         ExampleCode.file(start.block("class ShopApplication").text())
-                .build(network, "shop.jar", Set.of(STARTER), start.block("name: shop").text());
+                .build(
+                        network,
+                        "shop.jar",
+                        Set.of(STARTER),
+                        start.block("name: shop").text());
     }
 }

@@ -1,13 +1,11 @@
 package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Network.eventually;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.GuidePage.Block;
 import io.gossipdiscovery.network.Namespace;
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -66,9 +64,7 @@ final class Machine {
     /** Starts a script that keeps running, and returns at once. */
     Server start(String script) {
         network.log(address, "$ " + script.strip());
-        Server server =
-                new Server(
-                        namespace.inside(network.bash(script)), line -> network.log(address, line));
+        Server server = new Server(namespace.inside(network.bash(script)), line -> network.log(address, line));
         servers.add(server);
         return server;
     }
@@ -99,9 +95,7 @@ final class Machine {
                     %s accept
                   }
                 }
-                """
-                        .formatted(String.join(" accept\n", rules)),
-                List.of(ChildProcess.tool("nft"), "-f", "-"));
+                """.formatted(String.join(" accept\n", rules)), List.of(ChildProcess.tool("nft"), "-f", "-"));
     }
 
     void close() {

@@ -5,10 +5,6 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.gossipdiscovery.network.Namespace;
 import io.gossipdiscovery.processes.ChildProcess;
-
-import org.awaitility.Awaitility;
-import org.awaitility.core.ThrowingRunnable;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,6 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
 
 /**
  * Machines on one switch. They share a working directory, so a file that the reader would copy is
@@ -28,8 +26,7 @@ final class Network implements AutoCloseable {
     static final Path GOSSIP_JAR =
             Path.of("../../extensions/cli/target/gossip.jar").toAbsolutePath();
 
-    private static final Duration LIMIT =
-            Duration.ofSeconds(Long.getLong("guides.limit-seconds", 180));
+    private static final Duration LIMIT = Duration.ofSeconds(Long.getLong("guides.limit-seconds", 180));
 
     /** Makes JVMs start faster, and lets them see changes of the file "hosts" at once. */
     private static final String JVM_OPTIONS =
@@ -59,11 +56,10 @@ final class Network implements AutoCloseable {
                 .map(program -> program + " is not installed")
                 .findFirst()
                 .or(Namespace::missing)
-                .ifPresent(
-                        reason -> {
-                            System.err.println("*** SKIPPED: " + reason);
-                            abort(reason);
-                        });
+                .ifPresent(reason -> {
+                    System.err.println("*** SKIPPED: " + reason);
+                    abort(reason);
+                });
     }
 
     /** Repeats an assertion until it holds. */
@@ -86,14 +82,9 @@ final class Network implements AutoCloseable {
         String port = "port" + machines.size();
         ip(
                 hub,
-                "link add name %s type veth peer name eth0 netns %d"
-                        .formatted(port, namespace.pid()),
+                "link add name %s type veth peer name eth0 netns %d".formatted(port, namespace.pid()),
                 "link set %s master switch up".formatted(port));
-        ip(
-                namespace,
-                "address add %s/8 dev eth0".formatted(address),
-                "link set eth0 up",
-                "route add default dev eth0");
+        ip(namespace, "address add %s/8 dev eth0".formatted(address), "link set eth0 up", "route add default dev eth0");
         return new Machine(this, namespace, address);
     }
 
@@ -133,11 +124,7 @@ final class Network implements AutoCloseable {
     }
 
     void log(String address, String text) {
-        write(
-                "transcript.log",
-                address + " " + text + "\n",
-                StandardOpenOption.CREATE,
-                StandardOpenOption.APPEND);
+        write("transcript.log", address + " " + text + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
     private void install(String name, String command) {
@@ -146,9 +133,7 @@ final class Network implements AutoCloseable {
     }
 
     private static void ip(Namespace namespace, String... commands) {
-        namespace.runOrFail(
-                String.join("\n", commands) + "\n",
-                List.of(ChildProcess.tool("ip"), "-batch", "-"));
+        namespace.runOrFail(String.join("\n", commands) + "\n", List.of(ChildProcess.tool("ip"), "-batch", "-"));
     }
 
     @Override

@@ -1,14 +1,12 @@
 package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.STARTER;
-
 import static org.assertj.core.api.Assertions.assertThat;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("release")
 class OperateGuideIT extends GuideWalkthrough {
@@ -39,14 +37,12 @@ class OperateGuideIT extends GuideWalkthrough {
                         "spring.security.oauth2.resourceserver.jwt.jwk-set-uri: http://localhost:1/keys");
         Machine machine = on("10.0.0.8");
         machine.start("env OPERATOR_PASSWORD=secret java -jar shop.jar");
-        String browser =
-                "curl -si -b cookies -c cookies -H 'Accept: text/html' localhost:8080/actuator/";
+        String browser = "curl -si -b cookies -c cookies -H 'Accept: text/html' localhost:8080/actuator/";
         String script = browser.replace("text/html", "application/json");
 
         machine.awaitOutput(browser + "gossip", "HTTP/1.1 401", "WWW-Authenticate: Basic");
         assertThat(machine.run(browser + "gossip -u operator:wrong")).contains("HTTP/1.1 401");
-        assertThat(machine.run(browser + "gossip -u operator:secret"))
-                .contains("HTTP/1.1 200", "<html");
+        assertThat(machine.run(browser + "gossip -u operator:secret")).contains("HTTP/1.1 200", "<html");
         machine.awaitOutput(script + "gossip?calls=true -u operator:secret", "callGraph");
         machine.awaitOutput(script + "gossip/services/shop -u operator:secret", "CALLABLE");
         assertThat(machine.run(script + "serviceregistry -u operator:secret"))

@@ -2,23 +2,19 @@ package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 import static io.gossipdiscovery.guides.Network.eventually;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.GuidePage.Block;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("release")
 class OtherLanguagesGuideIT extends GuideWalkthrough {
     private static final String GREETING = "Hello from Python";
 
-    private static final String NGINX =
-            """
+    private static final String NGINX = """
             daemon off;
             master_process off;
             user root;
@@ -66,19 +62,13 @@ class OtherLanguagesGuideIT extends GuideWalkthrough {
         network.write("nginx.conf", NGINX.formatted(page.block("proxy_pass").text()));
         network.write("prometheus.yml", page.block("scrape_configs").text());
         laptop.start("prometheus --config.file prometheus.yml --storage.tsdb.path metrics");
-        for (String command :
-                List.of(
-                        "traefik",
-                        "haproxy -f haproxy.cfg",
-                        "nginx -p . -e stderr -c nginx.conf")) {
+        for (String command : List.of("traefik", "haproxy -f haproxy.cfg", "nginx -p . -e stderr -c nginx.conf")) {
             Server proxy = laptop.start(command);
             laptop.check(page.block("Host: orders"));
             proxy.kill();
         }
-        eventually(
-                () ->
-                        assertThat(laptop.run("curl -fsS localhost:9090/api/v1/targets"))
-                                .contains("http://127.0.0.1:8000/"));
+        eventually(() -> assertThat(laptop.run("curl -fsS localhost:9090/api/v1/targets"))
+                .contains("http://127.0.0.1:8000/"));
     }
 
     @Test
@@ -89,21 +79,15 @@ class OtherLanguagesGuideIT extends GuideWalkthrough {
         network.write("stops/orders.py", program().replace(GREETING, "stops"));
         network.write("stays/orders.py", withOtherPorts(program().replace(GREETING, "stays")));
         String start = page.block("--service orders").text();
-        Server terminal =
-                laptop.start(
-                        "cd stops\n"
-                                + start
-                                + "read < ../stop\n"
-                                + page.block("wait $agent").text()
-                                + "wait $program || echo \"The program ended with $?\"");
+        Server terminal = laptop.start("cd stops\n"
+                + start
+                + "read < ../stop\n"
+                + page.block("wait $agent").text()
+                + "wait $program || echo \"The program ended with $?\"");
         laptop.start("cd stays\n" + withOtherPorts(start) + "wait");
         // Without retries, each call that reaches a stopped program fails.
-        Server shop =
-                laptop.startApplication(
-                        "shop",
-                        Set.of(STARTER),
-                        "calls: orders",
-                        "gossip.discovery.load-balancer.retry: false");
+        Server shop = laptop.startApplication(
+                "shop", Set.of(STARTER), "calls: orders", "gossip.discovery.load-balancer.retry: false");
         shop.awaitAnswersFrom("stops", "stays");
 
         laptop.run("echo > stop");

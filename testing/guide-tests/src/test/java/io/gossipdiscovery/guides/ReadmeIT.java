@@ -2,10 +2,9 @@ package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 class ReadmeIT extends GuideWalkthrough {
 
@@ -22,7 +21,6 @@ class ReadmeIT extends GuideWalkthrough {
         laptop.start("java -jar orders.jar");
         laptop.start("java -jar orders.jar --server.port=8081");
 
-        laptop.awaitOutput(
-                text("curl"), "orders has 2 instances", "\"status\":\"UP\"", "\"port\":8081");
+        laptop.awaitOutput(text("curl"), "orders has 2 instances", "\"status\":\"UP\"", "\"port\":8081");
     }
 }

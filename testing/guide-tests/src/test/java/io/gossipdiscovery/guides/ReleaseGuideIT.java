@@ -1,21 +1,18 @@
 package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.STARTER;
-
 import static org.assertj.core.api.Assertions.assertThat;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("release")
 class ReleaseGuideIT extends GuideWalkthrough {
 
     /** Answers callers with an error until the warm-up has called it. */
-    private static final String ORDERS =
-            """
+    private static final String ORDERS = """
         @RestController
         class Orders {
             volatile boolean isWarm;
@@ -36,12 +33,11 @@ class ReleaseGuideIT extends GuideWalkthrough {
         machine.start("java -jar orders.jar --server.port=8081 --spring.application.version=1.4");
         machine.start(page.block("SPRING_APPLICATION_VERSION"));
         machine.check(page.block("gossip wait"));
-        assertThat(machine.attempt("gossip canary orders --version 1.5 --timeout 0").output())
+        assertThat(machine.attempt("gossip canary orders --version 1.5 --timeout 0")
+                        .output())
                 .contains("Failed", "has reported no request");
 
-        Server shop =
-                machine.startApplication(
-                        "shop", Set.of(STARTER), text("eager-load"), "calls: orders");
+        Server shop = machine.startApplication("shop", Set.of(STARTER), text("eager-load"), "calls: orders");
         machine.run(page.block("gossip canary"));
 
         assertThat(shop.output()).contains("call: warm").doesNotContain(Application.FAILED);

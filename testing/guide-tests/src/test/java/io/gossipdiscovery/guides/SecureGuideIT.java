@@ -2,14 +2,12 @@ package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 import static io.gossipdiscovery.guides.Network.eventually;
-
 import static org.assertj.core.api.Assertions.assertThat;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("release")
 class SecureGuideIT extends GuideWalkthrough {
@@ -25,14 +23,13 @@ class SecureGuideIT extends GuideWalkthrough {
         admin.run(page.block("openssl req"));
         String cluster = page.block("security.key-file").text();
         Server orders = on("10.0.0.9").startApplication("orders", Set.of(STARTER), cluster);
-        Server shop =
-                on("10.0.0.8")
-                        .startApplication(
-                                "shop",
-                                Set.of(STARTER),
-                                cluster,
-                                page.block("truststore").text(),
-                                "calls: orders");
+        Server shop = on("10.0.0.8")
+                .startApplication(
+                        "shop",
+                        Set.of(STARTER),
+                        cluster,
+                        page.block("truststore").text(),
+                        "calls: orders");
         shop.awaitAnswersFrom("http://10.0.0.9");
         admin.check(page.block("actuator/health"));
         assertThat(admin.run(page.block("gossip services"))).contains("orders", "shop");
@@ -42,7 +39,10 @@ class SecureGuideIT extends GuideWalkthrough {
         network.resolve("a.orders.shop.internal", 8080, "10.0.0.10");
         on("10.0.0.10")
                 .startApplication(
-                        "orders", Set.of(STARTER), cluster, page.block("server.ssl").text());
+                        "orders",
+                        Set.of(STARTER),
+                        cluster,
+                        page.block("server.ssl").text());
         shop.awaitAnswersFrom("http://10.0.0.9", "https://10.0.0.10");
         orders.stop();
         shop.awaitAnswersFrom("https://10.0.0.10");
@@ -56,11 +56,8 @@ class SecureGuideIT extends GuideWalkthrough {
         for (String keys : List.of("old.key new.key", "new.key old.key", "new.key")) {
             String keysBefore = admin.run(health).split("membersWithoutLastKey")[0];
             admin.run(page.block("cat " + keys + " > cluster.key"));
-            eventually(
-                    () ->
-                            assertThat(admin.run(health))
-                                    .doesNotStartWith(keysBefore)
-                                    .endsWith("[]}"));
+            eventually(() ->
+                    assertThat(admin.run(health)).doesNotStartWith(keysBefore).endsWith("[]}"));
         }
         admin.run(members + "read-only.key");
         assertThat(admin.attempt(members + "old.key").exitCode()).isNotZero();

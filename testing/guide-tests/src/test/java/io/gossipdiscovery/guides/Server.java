@@ -1,11 +1,9 @@
 package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Network.eventually;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -19,13 +17,11 @@ final class Server {
     private final ChildProcess process;
 
     Server(List<String> command, Consumer<String> transcript) {
-        process =
-                ChildProcess.startGuarded(
-                        Stream.concat(Stream.of("setsid"), command.stream()).toList(),
-                        line -> {
-                            output.append(line + "\n");
-                            transcript.accept(line);
-                        });
+        process = ChildProcess.startGuarded(
+                Stream.concat(Stream.of("setsid"), command.stream()).toList(), line -> {
+                    output.append(line + "\n");
+                    transcript.accept(line);
+                });
     }
 
     String output() {
@@ -40,18 +36,18 @@ final class Server {
     /** Waits until exactly these origins answer the new calls of this {@link Application}. */
     void awaitAnswersFrom(String... origins) {
         int before = calls().size();
-        eventually(
-                () -> {
-                    List<String> calls = calls();
-                    assertThat(calls.size()).as("calls").isGreaterThanOrEqualTo(before + WINDOW);
-                    assertThat(calls.subList(calls.size() - WINDOW, calls.size()))
-                            .containsOnly(origins);
-                });
+        eventually(() -> {
+            List<String> calls = calls();
+            assertThat(calls.size()).as("calls").isGreaterThanOrEqualTo(before + WINDOW);
+            assertThat(calls.subList(calls.size() - WINDOW, calls.size())).containsOnly(origins);
+        });
     }
 
     /** Ignores the calls before the first answer, when the other side may not have started yet. */
     void assertNoCallFailed() {
-        assertThat(calls().stream().dropWhile(it -> it.startsWith(Application.FAILED)).distinct())
+        assertThat(calls().stream()
+                        .dropWhile(it -> it.startsWith(Application.FAILED))
+                        .distinct())
                 .isNotEmpty()
                 .noneMatch(it -> it.startsWith(Application.FAILED));
     }

@@ -2,14 +2,12 @@ package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 import static io.gossipdiscovery.guides.Network.eventually;
-
 import static org.assertj.core.api.Assertions.assertThat;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("release")
 class SitesGuideIT extends GuideWalkthrough {
@@ -33,15 +31,14 @@ class SitesGuideIT extends GuideWalkthrough {
         String east = page.block("cluster: east").text();
         Server orders = on("10.1.0.11").startApplication("orders", Set.of(STARTER), east);
         on("10.2.0.11")
-                .startApplication("orders", Set.of(STARTER), page.block("cluster: west").text());
+                .startApplication(
+                        "orders", Set.of(STARTER), page.block("cluster: west").text());
         Server shop = caller.startApplication("shop", Set.of(STARTER), east, "calls: orders");
         shop.awaitAnswersFrom(EAST);
         caller.check(page.block("gossip sites --"));
         awaitLinksOfWest();
-        eventually(
-                () ->
-                        assertThat(caller.run("curl -fsS localhost:8080/call/orders--west"))
-                                .isEqualTo(WEST));
+        eventually(() -> assertThat(caller.run("curl -fsS localhost:8080/call/orders--west"))
+                .isEqualTo(WEST));
 
         orders.stop();
         shop.awaitAnswersFrom(WEST);
@@ -53,10 +50,7 @@ class SitesGuideIT extends GuideWalkthrough {
         restartWithWeight(firstLink, on("10.2.0.1"));
         restartWithWeight(secondLink, on("10.2.0.2"));
         on("10.2.0.1").run(page.block("echo 0"));
-        eventually(
-                () ->
-                        assertThat(caller.run(page.block("gossip sites --")))
-                                .contains("west is drained"));
+        eventually(() -> assertThat(caller.run(page.block("gossip sites --"))).contains("west is drained"));
         shop.assertNoCallFailed();
 
         returned.stop();

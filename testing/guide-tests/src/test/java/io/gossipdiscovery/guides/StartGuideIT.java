@@ -2,11 +2,10 @@ package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 class StartGuideIT extends GuideWalkthrough {
 
@@ -18,8 +17,7 @@ class StartGuideIT extends GuideWalkthrough {
     void theShopCallsOrdersAndSurvivesAKill() throws IOException {
         ExampleCode.file(text("class OrdersApplication"))
                 .build(network, "orders.jar", Set.of(STARTER), text("name: orders"));
-        ExampleCode.file(text("class ShopApplication"))
-                .build(network, "shop.jar", Set.of(STARTER), text("name: shop"));
+        ExampleCode.file(text("class ShopApplication")).build(network, "shop.jar", Set.of(STARTER), text("name: shop"));
         Machine laptop = on("10.0.0.8");
 
         List<Server> servers = text("java -jar").lines().map(laptop::start).toList();

@@ -1,12 +1,10 @@
 package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.STARTER;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 class SwapGuideIT extends GuideWalkthrough {
 
@@ -19,16 +17,14 @@ class SwapGuideIT extends GuideWalkthrough {
         on("10.0.0.1").run(page.block("openssl rand"));
         String gossip = page.block("seeds:").text();
 
-        Server shop =
-                on("10.0.0.10").startApplication("shop", Set.of(STARTER), gossip, "calls: orders");
-        Server orders =
-                on("10.0.0.9")
-                        .startApplication(
-                                "orders",
-                                Set.of(STARTER),
-                                gossip,
-                                "gossip.discovery.bind.port: 7947", // as after a replacement
-                                "eureka.instance.hostname: orders.example.com");
+        Server shop = on("10.0.0.10").startApplication("shop", Set.of(STARTER), gossip, "calls: orders");
+        Server orders = on("10.0.0.9")
+                .startApplication(
+                        "orders",
+                        Set.of(STARTER),
+                        gossip,
+                        "gossip.discovery.bind.port: 7947", // as after a replacement
+                        "eureka.instance.hostname: orders.example.com");
 
         shop.awaitAnswersFrom("http://10.0.0.9");
         orders.awaitOutput("eureka.instance.hostname -> registration.host");

@@ -3,11 +3,9 @@ package io.gossipdiscovery.guides;
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 
 import io.gossipdiscovery.network.GuidePage;
-
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-
-import java.util.Set;
 
 @Tag("release")
 class TroubleshootingGuideIT extends GuideWalkthrough {
@@ -19,8 +17,9 @@ class TroubleshootingGuideIT extends GuideWalkthrough {
     @Test
     void aMisspelledNameAndALonelyNodeAreExplained() {
         Machine machine = on("10.0.0.8");
-        String endpoints =
-                new GuidePage("operate.md", OperateGuideIT.class).block("exposure").text();
+        String endpoints = new GuidePage("operate.md", OperateGuideIT.class)
+                .block("exposure")
+                .text();
 
         machine.startApplication("orders", Set.of(STARTER), endpoints, "calls: ordres")
                 .awaitOutput("No instances available for ordres");

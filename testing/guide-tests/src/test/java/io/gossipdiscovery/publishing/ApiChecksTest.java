@@ -2,15 +2,14 @@ package io.gossipdiscovery.publishing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 
 /**
  * Tests the checks of Javadoc and compatibility. A small module with our parent POM and the plugins
@@ -20,28 +19,27 @@ class ApiChecksTest {
     private static final String PACKAGE = "io.gossipdiscovery.model";
 
     /** The bodies of the source files by name. */
-    private static final Map<String, String> FIRST =
-            Map.of(
-                    "Node",
-                    "public interface Node { public void start(); public void stop(); }",
-                    "Queue",
-                    "public interface Queue extends Node { @UnstableApi public void peek(); }",
-                    "Report",
-                    "public record Report(int sent) {}",
-                    "Totals",
-                    "public record Totals(int sent, int lost) {}",
-                    "Instance",
-                    "public interface Instance { public record Key(int id) {} }",
-                    "Draft",
-                    "@UnstableApi public interface Draft { public void a(); @UnstableApi public enum Part {} }",
-                    "Filter",
-                    "@FunctionalInterface public interface Filter { public void a(); }",
-                    "Color",
-                    "public enum Color { /** Red. */ RED }",
-                    "internal/Engine",
-                    "public class Engine { public void run() {} }",
-                    "internal/deep/Part",
-                    "public class Part { public void run() {} }");
+    private static final Map<String, String> FIRST = Map.of(
+            "Node",
+            "public interface Node { public void start(); public void stop(); }",
+            "Queue",
+            "public interface Queue extends Node { @UnstableApi public void peek(); }",
+            "Report",
+            "public record Report(int sent) {}",
+            "Totals",
+            "public record Totals(int sent, int lost) {}",
+            "Instance",
+            "public interface Instance { public record Key(int id) {} }",
+            "Draft",
+            "@UnstableApi public interface Draft { public void a(); @UnstableApi public enum Part {} }",
+            "Filter",
+            "@FunctionalInterface public interface Filter { public void a(); }",
+            "Color",
+            "public enum Color { /** Red. */ RED }",
+            "internal/Engine",
+            "public class Engine { public void run() {} }",
+            "internal/deep/Part",
+            "public class Part { public void run() {} }");
 
     private static Workspace workspace;
     private static Path module;
@@ -63,26 +61,25 @@ class ApiChecksTest {
 
     @Test
     void additionsAndChangesOfInternalOrUnstablePartsPass() throws IOException {
-        Map<String, String> changes =
-                Map.of(
-                        "Node",
-                        FIRST.get("Node").replace("}", "public int pause(int seconds); }"),
-                        "Report",
-                        "public record Report(int sent, int lost) {}",
-                        "Filter",
-                        FIRST.get("Filter").replace("}", "public default void b() {} }"),
-                        "Color",
-                        FIRST.get("Color").replace("}", ", /** Blue. */ BLUE }"),
-                        "Queue",
-                        "public interface Queue extends Node {}",
-                        "Draft",
-                        "@UnstableApi public interface Draft {}",
-                        "Added",
-                        "public interface Added {}",
-                        "internal/Engine",
-                        "public class Engine {}",
-                        "internal/deep/Part",
-                        "class Part {}");
+        Map<String, String> changes = Map.of(
+                "Node",
+                FIRST.get("Node").replace("}", "public int pause(int seconds); }"),
+                "Report",
+                "public record Report(int sent, int lost) {}",
+                "Filter",
+                FIRST.get("Filter").replace("}", "public default void b() {} }"),
+                "Color",
+                FIRST.get("Color").replace("}", ", /** Blue. */ BLUE }"),
+                "Queue",
+                "public interface Queue extends Node {}",
+                "Draft",
+                "@UnstableApi public interface Draft {}",
+                "Added",
+                "public interface Added {}",
+                "internal/Engine",
+                "public class Engine {}",
+                "internal/deep/Part",
+                "class Part {}");
 
         build("1.1.0", changes, "verify").assertSuccess();
 
@@ -93,14 +90,12 @@ class ApiChecksTest {
 
     @Test
     void eachBreakIsNamed() throws IOException {
-        Map<String, String> changes =
-                Map.of(
-                        "Node", "public interface Node { public void start(); }",
-                        "Totals", "public record Totals(int sent) {}",
-                        "Instance",
-                                "public interface Instance { public record Key(int id, int scope) {} }",
-                        "Filter", "public interface Filter { public void a(); public void b(); }",
-                        "Color", "public enum Color { /** Blue. */ BLUE }");
+        Map<String, String> changes = Map.of(
+                "Node", "public interface Node { public void start(); }",
+                "Totals", "public record Totals(int sent) {}",
+                "Instance", "public interface Instance { public record Key(int id, int scope) {} }",
+                "Filter", "public interface Filter { public void a(); public void b(); }",
+                "Color", "public enum Color { /** Blue. */ BLUE }");
 
         assertThat(build("1.1.0", changes, "verify").assertFailure())
                 .contains(
@@ -113,13 +108,12 @@ class ApiChecksTest {
 
     @Test
     void eachMissingCommentIsNamed() throws IOException {
-        Map<String, String> changes =
-                Map.of(
-                        "Method", "public interface Method { void run(); }",
-                        "Constant", "public interface Constant { int LIMIT = 1; }",
-                        "Nested", "public interface Nested { class Inner {} }",
-                        "Hook", "public class Hook { protected void run() {} }",
-                        "Mode", "public enum Mode { PUSH }");
+        Map<String, String> changes = Map.of(
+                "Method", "public interface Method { void run(); }",
+                "Constant", "public interface Constant { int LIMIT = 1; }",
+                "Nested", "public interface Nested { class Inner {} }",
+                "Hook", "public class Hook { protected void run() {} }",
+                "Mode", "public enum Mode { PUSH }");
 
         assertThat(build("1.1.0", changes, "verify").assertFailure().lines())
                 .filteredOn(line -> line.contains("Missing a Javadoc comment"))
@@ -129,10 +123,9 @@ class ApiChecksTest {
 
     @Test
     void aBrokenLinkAndBadHtmlAreNamed() throws IOException {
-        Map<String, String> changes =
-                Map.of(
-                        "Link", "public enum Link { /** See {@link Nowhere}. */ A }",
-                        "Html", "public enum Html { /** Very <b>bold. */ A }");
+        Map<String, String> changes = Map.of(
+                "Link", "public enum Link { /** See {@link Nowhere}. */ A }",
+                "Html", "public enum Html { /** Very <b>bold. */ A }");
 
         assertThat(build("1.1.0", changes, "verify").assertFailure())
                 .containsPattern("Link.java.*reference not found")
@@ -146,8 +139,7 @@ class ApiChecksTest {
         String annotation = "src/main/java/io/gossipdiscovery/annotation/UnstableApi.java";
         Workspace.write(
                 module.resolve(annotation),
-                Files.readString(
-                        Workspace.ROOT.resolve("gossip-discovery-core").resolve(annotation)));
+                Files.readString(Workspace.ROOT.resolve("gossip-discovery-core").resolve(annotation)));
         Map<String, String> files = new HashMap<>(FIRST);
         files.putAll(changes);
         for (Map.Entry<String, String> file : files.entrySet()) {
@@ -155,18 +147,14 @@ class ApiChecksTest {
             Workspace.write(
                     module.resolve("src/main/java").resolve(path),
                     "package %s;\nimport io.gossipdiscovery.annotation.UnstableApi;\n%s\n"
-                            .formatted(
-                                    path.getParent().toString().replace('/', '.'),
-                                    withComments(file.getValue())));
+                            .formatted(path.getParent().toString().replace('/', '.'), withComments(file.getValue())));
         }
         return workspace.maven(module, Workspace.OWNER_OPTIONS, "-U", "-Prelease", phase);
     }
 
     /** Adds a comment before each word {@code public}. Gives each member its own line. */
     private static String withComments(String code) {
-        return code.replace("{ ", "{\n")
-                .replace("*/ ", "*/\n")
-                .replaceAll("(@\\w+ )?public ", "\n/** Text. */\n$0");
+        return code.replace("{ ", "{\n").replace("*/ ", "*/\n").replaceAll("(@\\w+ )?public ", "\n/** Text. */\n$0");
     }
 
     private static String pom(String version) throws IOException {
@@ -186,8 +174,7 @@ class ApiChecksTest {
             </repositories>
             %s
         </project>
-        """
-                .formatted(
+        """.formatted(
                         element("parent", core),
                         version,
                         workspace.sources.resolve("target/release").toUri(),

@@ -1,21 +1,19 @@
 package io.gossipdiscovery.publishing;
 
 import static io.gossipdiscovery.publishing.Program.LIMIT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Builds one application with Spring Boot 3 and 4, and with right and wrong released artifacts. */
 @ExtendWith(Release.Shared.class)
@@ -63,9 +61,7 @@ class BootLinesTest {
                     Files.readString(Path.of("src/test/resources/example", main)));
             modules.append("<module>").append(project).append("</module>");
         }
-        Workspace.write(
-                projects.resolve("pom.xml"),
-                """
+        Workspace.write(projects.resolve("pom.xml"), """
                 <project>
                     <modelVersion>4.0.0</modelVersion>
                     <groupId>com.example</groupId>
@@ -74,8 +70,7 @@ class BootLinesTest {
                     <packaging>pom</packaging>
                     <modules>%s</modules>
                 </project>
-                """
-                        .formatted(modules));
+                """.formatted(modules));
         release.workspace.maven(projects, List.of(), "package").assertSuccess();
     }
 
@@ -91,9 +86,7 @@ class BootLinesTest {
 
             for (Program peer : List.of(three, four)) {
                 awaitAnswer(
-                        peer,
-                        "/received",
-                        "[bus event of four, bus event of three, event of four, event of three]");
+                        peer, "/received", "[bus event of four, bus event of three, event of four, event of three]");
                 assertThat(peer.get("/ask")).isEqualTo("[answer of four, answer of three]");
                 assertThat(peer.get("/actuator/gossip")).contains("\"three\":[", "\"four\":[");
                 assertThat(peer.get("/actuator/health/gossip")).contains("\"peers\":1");
@@ -103,12 +96,10 @@ class BootLinesTest {
 
     @Test
     void anApplicationOnBoot3GetsNoJarOfBoot4() throws IOException {
-        List<String> jars =
-                ReleaseTest.entries(Project.RIGHT_3.folder().resolve("target/application.jar"))
-                        .stream()
-                        .filter(name -> name.endsWith(".jar"))
-                        .map(name -> Path.of(name).getFileName().toString())
-                        .toList();
+        List<String> jars = ReleaseTest.entries(Project.RIGHT_3.folder().resolve("target/application.jar")).stream()
+                .filter(name -> name.endsWith(".jar"))
+                .map(name -> Path.of(name).getFileName().toString())
+                .toList();
 
         assertThat(jars).noneMatch(jar -> jar.startsWith(STARTER_4) || jar.startsWith(BUS_4));
         assertVersions(jars, "spring-boot", BOOT_3);
@@ -119,17 +110,12 @@ class BootLinesTest {
 
     @ParameterizedTest
     @EnumSource(names = {"WRONG_3", "WRONG_4", "BOTH_3", "BOTH_4"})
-    void aWrongStarterStopsTheStartWithASentenceThatNamesTheRightOne(Project project)
-            throws IOException {
+    void aWrongStarterStopsTheStartWithASentenceThatNamesTheRightOne(Project project) throws IOException {
         boolean isBoot3 = project.boot.equals(BOOT_3);
         try (Program program = new Program(project.folder())) {
             assertThat(program.failure())
-                    .contains(
-                            "This application has Spring Boot %s, so it needs %s, and must not have %s."
-                                    .formatted(
-                                            project.boot,
-                                            isBoot3 ? STARTER_3 : STARTER_4,
-                                            isBoot3 ? STARTER_4 : STARTER_3))
+                    .contains("This application has Spring Boot %s, so it needs %s, and must not have %s."
+                            .formatted(project.boot, isBoot3 ? STARTER_3 : STARTER_4, isBoot3 ? STARTER_4 : STARTER_3))
                     .doesNotContain("NoClassDefFoundError");
         }
     }
@@ -161,14 +147,10 @@ class BootLinesTest {
                 "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>";
         return project.artifacts.stream()
                 .map(name -> dependency.formatted("io.gossipdiscovery", name, Release.VERSION))
-                .collect(
-                        Collectors.joining(
-                                "",
-                                "<dependencies>",
-                                dependency.formatted(
-                                                "org.springframework.boot",
-                                                "spring-boot-starter-web",
-                                                project.boot)
-                                        + "</dependencies>"));
+                .collect(Collectors.joining(
+                        "",
+                        "<dependencies>",
+                        dependency.formatted("org.springframework.boot", "spring-boot-starter-web", project.boot)
+                                + "</dependencies>"));
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -31,18 +30,16 @@ final class Program implements AutoCloseable {
 
     Program(Path project, String... arguments) throws IOException {
         folder = Files.createTempDirectory(project, "run");
-        List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                ChildProcess.java(),
-                                "-XX:TieredStopAtLevel=1",
-                                "-jar",
-                                project.resolve("target/application.jar").toString(),
-                                "--server.port=0",
-                                "--server.tomcat.accesslog.enabled=true",
-                                "--server.tomcat.accesslog.buffered=false",
-                                "--server.tomcat.accesslog.rotate=false",
-                                "--server.tomcat.accesslog.directory=" + folder));
+        List<String> command = new ArrayList<>(List.of(
+                ChildProcess.java(),
+                "-XX:TieredStopAtLevel=1",
+                "-jar",
+                project.resolve("target/application.jar").toString(),
+                "--server.port=0",
+                "--server.tomcat.accesslog.enabled=true",
+                "--server.tomcat.accesslog.buffered=false",
+                "--server.tomcat.accesslog.rotate=false",
+                "--server.tomcat.accesslog.directory=" + folder));
         command.addAll(List.of(arguments));
         process = ChildProcess.start(new ProcessBuilder(command), folder.resolve("output.txt"));
     }
@@ -53,9 +50,7 @@ final class Program implements AutoCloseable {
         assertThat(port.find()).as(process.output()).isTrue();
         URI uri = URI.create("http://127.0.0.1:" + port.group(1) + path);
         HttpResponse<String> response =
-                http.send(
-                        HttpRequest.newBuilder(uri).timeout(LIMIT).build(),
-                        HttpResponse.BodyHandlers.ofString());
+                http.send(HttpRequest.newBuilder(uri).timeout(LIMIT).build(), HttpResponse.BodyHandlers.ofString());
         assertThat(response.statusCode())
                 .as("%s%n%s", response.body(), process.output())
                 .isEqualTo(200);
@@ -77,7 +72,8 @@ final class Program implements AutoCloseable {
 
     private void awaitStartOrEnd() {
         await().atMost(LIMIT)
-                .until(() -> !process.isAlive() || PORT.matcher(process.output()).find());
+                .until(() ->
+                        !process.isAlive() || PORT.matcher(process.output()).find());
     }
 
     @Override

@@ -13,8 +13,7 @@ import java.util.regex.Pattern;
 /** An application outside this repository, made of the code blocks of the README. */
 final class ReadmeExample {
     /** The README expects that the application has these already. */
-    private static final String WEB =
-            """
+    private static final String WEB = """
             <dependency>
                 <groupId>org.springframework.boot</groupId>
                 <artifactId>spring-boot-starter-webmvc</artifactId>
@@ -25,8 +24,7 @@ final class ReadmeExample {
             </dependency>
             """;
 
-    private static final Pattern TYPE =
-            Pattern.compile("\\b(?:class|record|interface) ([A-Z]\\w*)");
+    private static final Pattern TYPE = Pattern.compile("\\b(?:class|record|interface) ([A-Z]\\w*)");
 
     /** Keeps other applications on this machine out. */
     private final String cluster = UUID.randomUUID().toString();
@@ -39,16 +37,14 @@ final class ReadmeExample {
         readme = Files.readString(Workspace.ROOT.resolve("README.md"));
         project = release.workspace.folder.resolve("application");
 
-        String starter =
-                blocks("xml")
-                        .get(0)
-                        .replaceFirst("<version>.*<", "<version>" + Release.VERSION + "<");
+        String starter = blocks("xml").get(0).replaceFirst("<version>.*<", "<version>" + Release.VERSION + "<");
         release.writePom(
                 project,
                 System.getProperty("spring-boot.version"),
                 "<dependencies>" + starter + WEB + "</dependencies>");
         Workspace.write(
-                project.resolve("src/main/resources/application.yaml"), blocks("yaml").get(0));
+                project.resolve("src/main/resources/application.yaml"),
+                blocks("yaml").get(0));
         for (String code : blocks("java")) {
             assertThat(code).doesNotContain(".internal.");
             Path file = project.resolve("src/main/java/example/" + find(TYPE, code) + ".java");
@@ -63,19 +59,15 @@ final class ReadmeExample {
     }
 
     Program start(String id) throws IOException {
-        return new Program(
-                project,
-                "--gossip.discovery.instance-id=" + id,
-                "--gossip.discovery.cluster=" + cluster);
+        return new Program(project, "--gossip.discovery.instance-id=" + id, "--gossip.discovery.cluster=" + cluster);
     }
 
     private List<String> blocks(String language) {
-        List<String> blocks =
-                Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
-                        .matcher(readme)
-                        .results()
-                        .map(block -> block.group(1))
-                        .toList();
+        List<String> blocks = Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
+                .matcher(readme)
+                .results()
+                .map(block -> block.group(1))
+                .toList();
         assertThat(blocks).as("blocks of %s in the README", language).isNotEmpty();
         return blocks;
     }

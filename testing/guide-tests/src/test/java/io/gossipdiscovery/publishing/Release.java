@@ -1,23 +1,21 @@
 package io.gossipdiscovery.publishing;
 
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
-import org.junit.jupiter.api.extension.ParameterContext;
-import org.junit.jupiter.api.extension.ParameterResolver;
-
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** A release, made as RELEASING.md says, in a copy of the repository. */
 final class Release implements AutoCloseable {
     static final String VERSION = System.getProperty("project.version").replace("-SNAPSHOT", "");
 
-    private static final String POM =
-            """
+    private static final String POM = """
             <project>
                 <modelVersion>4.0.0</modelVersion>
                 <parent>

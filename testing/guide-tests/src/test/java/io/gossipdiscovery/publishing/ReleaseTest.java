@@ -1,15 +1,8 @@
 package io.gossipdiscovery.publishing;
 
 import static io.gossipdiscovery.publishing.Release.VERSION;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.w3c.dom.Document;
-import org.w3c.dom.NodeList;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,10 +17,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathFactory;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.w3c.dom.Document;
+import org.w3c.dom.NodeList;
 
 /**
  * Follows RELEASING.md in a copy of the repository, and checks the result against <a
@@ -44,18 +41,17 @@ class ReleaseTest {
     private static final String BOOT3_BUS = "gossip-discovery-spring-boot3-cloud-bus";
     private static final String GRPC = "gossip-discovery-grpc";
     private static final String CLI = "gossip-discovery-cli";
-    private static final List<String> WITH_JARS =
-            List.of(
-                    CORE,
-                    STARTER,
-                    CLI,
-                    BUS,
-                    BOOT3_STARTER,
-                    BOOT3_BUS,
-                    GRPC,
-                    "gossip-discovery-migration",
-                    "gossip-discovery-spring-boot-admin",
-                    "gossip-discovery-test");
+    private static final List<String> WITH_JARS = List.of(
+            CORE,
+            STARTER,
+            CLI,
+            BUS,
+            BOOT3_STARTER,
+            BOOT3_BUS,
+            GRPC,
+            "gossip-discovery-migration",
+            "gossip-discovery-spring-boot-admin",
+            "gossip-discovery-test");
     private static final List<String> ALL =
             Stream.concat(Stream.of(BOM), WITH_JARS.stream()).toList();
     private static final List<String> JARS = List.of(".jar", "-sources.jar", "-javadoc.jar");
@@ -74,16 +70,12 @@ class ReleaseTest {
         ReadmeExample example = new ReadmeExample(release);
         try (Program first = example.start("first-one");
                 Program second = example.start("second-one")) {
-            await().atMost(Program.LIMIT)
-                    .untilAsserted(
-                            () -> {
-                                assertThat(first.get("/call"))
-                                        .isEqualTo(example.promisedAnswer("/call"));
-                                // The test itself never asks for this path.
-                                assertThat(second.requests()).contains("GET /instances");
-                            });
-            assertThat(first.get("/actuator/health"))
-                    .contains(example.promisedAnswer("/actuator/health"));
+            await().atMost(Program.LIMIT).untilAsserted(() -> {
+                assertThat(first.get("/call")).isEqualTo(example.promisedAnswer("/call"));
+                // The test itself never asks for this path.
+                assertThat(second.requests()).contains("GET /instances");
+            });
+            assertThat(first.get("/actuator/health")).contains(example.promisedAnswer("/actuator/health"));
             assertThat(first.get("/actuator/gossip")).contains("first-one", "second-one");
         }
     }
@@ -92,12 +84,10 @@ class ReleaseTest {
     void theSampleBuildsAndRunsWithTheBundleAlone(Release release) throws Exception {
         Path sample = workspace.sources.resolve("sample-app");
         Path project = workspace.folder.resolve("sample");
-        String bom =
-                Files.readString(workspace.sources.resolve("docs/guide/start.md"))
-                        .split("```(xml)?")[1]
-                        .replaceFirst("<version>.*<", "<version>" + VERSION + "<");
-        String dependencies =
-                Files.readString(sample.resolve("pom.xml")).split("</?dependencies>")[1];
+        String bom = Files.readString(workspace.sources.resolve("docs/guide/start.md"))
+                .split("```(xml)?")[1]
+                .replaceFirst("<version>.*<", "<version>" + VERSION + "<");
+        String dependencies = Files.readString(sample.resolve("pom.xml")).split("</?dependencies>")[1];
         release.writePom(
                 project,
                 System.getProperty("spring-boot.version"),
@@ -110,17 +100,15 @@ class ReleaseTest {
         try (Program orders = new Program(project, cluster, "--spring.profiles.active=orders");
                 Program shop = new Program(project, cluster, "--spring.profiles.active=shop")) {
             await().atMost(Program.LIMIT)
-                    .untilAsserted(
-                            () -> assertThat(shop.get("/")).isEqualTo(orders.get("/latest")));
+                    .untilAsserted(() -> assertThat(shop.get("/")).isEqualTo(orders.get("/latest")));
         }
     }
 
     @Test
     void theDemonstrationOfTheReadmeRuns() throws IOException {
-        String command =
-                Files.readString(workspace.sources.resolve("README.md"))
-                        .split("ReleaseTest -->\n```shell\n")[1]
-                        .split("\n")[0];
+        String command = Files.readString(workspace.sources.resolve("README.md"))
+                .split("ReleaseTest -->\n```shell\n")[1]
+                .split("\n")[0];
 
         assertThat(workspace.asPrinted(command).assertSuccess())
                 .contains("/actuator/gossip", "Killed orders-3", "All instances are stopped.");
@@ -130,7 +118,9 @@ class ReleaseTest {
     void aReleaseWithoutAddressAndOwnerStopsAndNamesTheProperties() {
         List<String> empty = List.of("-Drelease.url=", "-Drelease.owner=", "-Drelease.email=");
 
-        assertThat(workspace.maven(workspace.sources, empty, "-Prelease", "deploy").assertFailure())
+        assertThat(workspace
+                        .maven(workspace.sources, empty, "-Prelease", "deploy")
+                        .assertFailure())
                 .contains(
                         "Set the property release.url",
                         "Set the property release.owner",
@@ -181,15 +171,11 @@ class ReleaseTest {
             assertThat(values(pom, "url")).containsExactly(Workspace.URL);
             assertThat(values(pom, "licenses/license/*"))
                     .contains("Apache-2.0", "https://www.apache.org/licenses/LICENSE-2.0.txt");
-            assertThat(values(pom, "developers/developer/*"))
-                    .contains(Workspace.OWNER, Workspace.EMAIL);
+            assertThat(values(pom, "developers/developer/*")).contains(Workspace.OWNER, Workspace.EMAIL);
             String git = "scm:git:" + Workspace.URL + ".git";
             assertThat(values(pom, "scm/*")).containsExactly(git, git, Workspace.URL);
             assertThat(values(pom, "dependencies/dependency[not(version)]")).isEmpty();
-            assertThat(
-                            values(
-                                    pom,
-                                    "dependencies/dependency[groupId='io.gossipdiscovery']/artifactId"))
+            assertThat(values(pom, "dependencies/dependency[groupId='io.gossipdiscovery']/artifactId"))
                     .isSubsetOf(ALL);
         }
     }
@@ -199,8 +185,7 @@ class ReleaseTest {
         Path bom = file(BOM, ".pom");
         String managed = "dependencyManagement/dependencies/dependency/";
 
-        assertThat(values(bom, managed + "artifactId"))
-                .containsExactlyInAnyOrderElementsOf(WITH_JARS);
+        assertThat(values(bom, managed + "artifactId")).containsExactlyInAnyOrderElementsOf(WITH_JARS);
         assertThat(values(bom, managed + "version")).containsOnly(VERSION);
         assertThat(values(bom, "dependencies/*")).isEmpty();
         for (String artifact : WITH_JARS) {
@@ -232,11 +217,9 @@ class ReleaseTest {
                 .contains("index.html", "io/gossipdiscovery/GossipDiscovery.html");
         assertThat(entries(file(CLI, "-javadoc.jar"))).contains("command-line.md");
         for (String artifact : WITH_JARS) {
-            assertThat(entries(file(artifact, "-javadoc.jar")))
-                    .noneMatch(name -> name.contains("/internal/"));
+            assertThat(entries(file(artifact, "-javadoc.jar"))).noneMatch(name -> name.contains("/internal/"));
         }
-        assertThat(entries(file(CORE, "-sources.jar")))
-                .contains("io/gossipdiscovery/internal/swim/Swim.java");
+        assertThat(entries(file(CORE, "-sources.jar"))).contains("io/gossipdiscovery/internal/swim/Swim.java");
     }
 
     @Test
@@ -278,27 +261,17 @@ class ReleaseTest {
     }
 
     private static Path file(String artifact, String ending) {
-        return repository.resolve(
-                Path.of(
-                        "io/gossipdiscovery",
-                        artifact,
-                        VERSION,
-                        artifact + "-" + VERSION + ending));
+        return repository.resolve(Path.of("io/gossipdiscovery", artifact, VERSION, artifact + "-" + VERSION + ending));
     }
 
     private static String checksum(String algorithm, Path file) throws Exception {
-        return HexFormat.of()
-                .formatHex(MessageDigest.getInstance(algorithm).digest(Files.readAllBytes(file)));
+        return HexFormat.of().formatHex(MessageDigest.getInstance(algorithm).digest(Files.readAllBytes(file)));
     }
 
     private static List<String> values(Path pom, String path) throws Exception {
-        Document xml =
-                DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(pom.toFile());
-        NodeList nodes =
-                (NodeList)
-                        XPathFactory.newInstance()
-                                .newXPath()
-                                .evaluate("/project/" + path, xml, XPathConstants.NODESET);
+        Document xml = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(pom.toFile());
+        NodeList nodes = (NodeList)
+                XPathFactory.newInstance().newXPath().evaluate("/project/" + path, xml, XPathConstants.NODESET);
         return IntStream.range(0, nodes.getLength())
                 .mapToObj(i -> nodes.item(i).getTextContent())
                 .toList();
@@ -306,7 +279,10 @@ class ReleaseTest {
 
     static List<String> entries(Path archive) throws IOException {
         try (ZipFile zip = new ZipFile(archive.toFile())) {
-            return zip.stream().filter(it -> !it.isDirectory()).map(ZipEntry::getName).toList();
+            return zip.stream()
+                    .filter(it -> !it.isDirectory())
+                    .map(ZipEntry::getName)
+                    .toList();
         }
     }
 

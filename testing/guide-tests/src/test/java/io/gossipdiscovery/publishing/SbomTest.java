@@ -2,13 +2,6 @@ package io.gossipdiscovery.publishing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
-import tools.jackson.databind.json.JsonMapper;
-
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -17,6 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Compares the released jars with their software bills of materials. */
 @ExtendWith(Release.Shared.class)
@@ -44,16 +42,14 @@ class SbomTest {
     @ParameterizedTest
     @ValueSource(strings = {"spring-boot-starter", "spring-boot3-starter"})
     void aStarterRequiresTheScriptLibrariesThatGitHubWatches(String module) throws IOException {
-        Map<String, String> watched =
-                parse(Workspace.ROOT.resolve(".github/cluster-page/package.json"), NpmPackage.class)
-                        .dependencies();
+        Map<String, String> watched = parse(
+                        Workspace.ROOT.resolve(".github/cluster-page/package.json"), NpmPackage.class)
+                .dependencies();
         List<String> required = required(module).stream().map(Component::purl).toList();
 
         assertThat(watched)
                 .containsOnlyKeys("htm", "preact")
-                .allSatisfy(
-                        (name, version) ->
-                                assertThat(required).contains("pkg:npm/" + name + "@" + version));
+                .allSatisfy((name, version) -> assertThat(required).contains("pkg:npm/" + name + "@" + version));
     }
 
     private List<Component> required(String module) throws IOException {
@@ -67,14 +63,12 @@ class SbomTest {
         Path jar = file(module, ".jar");
         List<Component> libraries = new ArrayList<>();
         for (String entry : ReleaseTest.entries(jar)) {
-            if (entry.endsWith("/pom.properties")
-                    && !entry.contains("/gossip-discovery-" + module + "/")) {
+            if (entry.endsWith("/pom.properties") && !entry.contains("/gossip-discovery-" + module + "/")) {
                 Properties pom = new Properties();
                 pom.load(new StringReader(ReleaseTest.read(jar, entry)));
                 String name = pom.getProperty("artifactId");
                 String version = pom.getProperty("version");
-                String purl =
-                        "pkg:maven/%s/%s@%s?type=jar".formatted(pom.get("groupId"), name, version);
+                String purl = "pkg:maven/%s/%s@%s?type=jar".formatted(pom.get("groupId"), name, version);
                 libraries.add(new Component(name, version, "required", purl));
             }
         }
@@ -84,11 +78,7 @@ class SbomTest {
     private Path file(String module, String ending) {
         String artifact = "gossip-discovery-" + module;
         return release.repository.resolve(
-                Path.of(
-                        "io/gossipdiscovery",
-                        artifact,
-                        Release.VERSION,
-                        artifact + "-" + Release.VERSION + ending));
+                Path.of("io/gossipdiscovery", artifact, Release.VERSION, artifact + "-" + Release.VERSION + ending));
     }
 
     private static <T> T parse(Path json, Class<T> type) throws IOException {

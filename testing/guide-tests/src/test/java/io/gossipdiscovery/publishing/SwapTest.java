@@ -1,25 +1,11 @@
 package io.gossipdiscovery.publishing;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-
 import io.gossipdiscovery.network.GuidePage;
-
-import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
-
-import tools.jackson.databind.json.JsonMapper;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -29,6 +15,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Builds the same applications with Eureka's client, and with the dependencies that the guide puts
@@ -37,51 +32,36 @@ import java.util.stream.Stream;
 @ExtendWith(Release.Shared.class)
 class SwapTest {
     private static final Map<Integer, String> BOOT =
-            Map.of(
-                    3,
-                    System.getProperty("boot3.spring-boot.version"),
-                    4,
-                    System.getProperty("spring-boot.version"));
+            Map.of(3, System.getProperty("boot3.spring-boot.version"), 4, System.getProperty("spring-boot.version"));
     private static final Map<Integer, String> CLOUD =
-            Map.of(
-                    3,
-                    System.getProperty("boot3.spring-cloud.version"),
-                    4,
-                    System.getProperty("spring-cloud.version"));
+            Map.of(3, System.getProperty("boot3.spring-cloud.version"), 4, System.getProperty("spring-cloud.version"));
 
     /** The facts that may differ, apart from those about the two registries themselves. */
-    private static final List<String> ACCEPTED =
-            List.of(
-                    // Eureka's client brought these libraries, as the guide says.
-                    "lost configuration .*(Jackson2|Gson).*",
-                    // The starter brings Netty. This configuration only sets its leak detection.
-                    "gained configuration .*NettyAutoConfiguration",
-                    // The starter needs no cache, and its own clients add a retry.
-                    "lost configuration .*LoadBalancerCacheAutoConfiguration.*",
-                    "lost configuration .*#(blockingLoadBalancerClient|loadBalancerExchangeFilterFunction)");
+    private static final List<String> ACCEPTED = List.of(
+            // Eureka's client brought these libraries, as the guide says.
+            "lost configuration .*(Jackson2|Gson).*",
+            // The starter brings Netty. This configuration only sets its leak detection.
+            "gained configuration .*NettyAutoConfiguration",
+            // The starter needs no cache, and its own clients add a retry.
+            "lost configuration .*LoadBalancerCacheAutoConfiguration.*",
+            "lost configuration .*#(blockingLoadBalancerClient|loadBalancerExchangeFilterFunction)");
 
     private static Path projects;
     private static HttpServer echo;
 
     /** Each kind of application answers /call by sending a request to the echo server. */
     enum Kind {
-        MVC(
-                "spring-boot-starter-web",
-                """
+        MVC("spring-boot-starter-web", """
             @GetMapping("/call") String call() {
                 return beans.getBean(org.springframework.web.client.RestClient.Builder.class).build()
                         .post().uri(echo).body(Swapped.BODY).retrieve().body(String.class);
             }"""),
-        WEBFLUX(
-                "spring-boot-starter-webflux",
-                """
+        WEBFLUX("spring-boot-starter-webflux", """
             @GetMapping("/call") reactor.core.publisher.Mono<String> call() {
                 return beans.getBean(org.springframework.web.reactive.function.client.WebClient.Builder.class).build()
                         .post().uri(echo).bodyValue(Swapped.BODY).retrieve().bodyToMono(String.class);
             }"""),
-        FEIGN(
-                "spring-boot-starter-web spring-cloud-starter-openfeign",
-                """
+        FEIGN("spring-boot-starter-web spring-cloud-starter-openfeign", """
             @org.springframework.cloud.openfeign.EnableFeignClients
             @org.springframework.context.annotation.Configuration static class Clients {}
             @org.springframework.cloud.openfeign.FeignClient("echo")
@@ -100,42 +80,29 @@ class SwapTest {
     }
 
     static Stream<Arguments> applications() {
-        return Stream.of(4, 3)
-                .flatMap(boot -> Stream.of(Kind.values()).map(kind -> Arguments.of(kind, boot)));
+        return Stream.of(4, 3).flatMap(boot -> Stream.of(Kind.values()).map(kind -> Arguments.of(kind, boot)));
     }
 
     @BeforeAll
     static void build(Release release) throws IOException {
         projects = release.workspace.folder.resolve("swap");
-        String recipe =
-                new GuidePage("migrate.md", SwapTest.class)
-                        .block("httpclient5")
-                        .text()
-                        .replaceFirst("<version>.*<", "<version>" + Release.VERSION + "<");
+        String recipe = new GuidePage("migrate.md", SwapTest.class)
+                .block("httpclient5")
+                .text()
+                .replaceFirst("<version>.*<", "<version>" + Release.VERSION + "<");
         StringBuilder modules = new StringBuilder();
         for (int boot : BOOT.keySet()) {
             for (Kind kind : Kind.values()) {
-                write(
-                        release,
-                        kind,
-                        boot,
-                        "before",
-                        dependencies("spring-cloud-starter-netflix-eureka-client"));
+                write(release, kind, boot, "before", dependencies("spring-cloud-starter-netflix-eureka-client"));
                 write(
                         release,
                         kind,
                         boot,
                         "after",
-                        boot == 3
-                                ? recipe.replace("spring-boot-starter", "spring-boot3-starter")
-                                : recipe);
+                        boot == 3 ? recipe.replace("spring-boot-starter", "spring-boot3-starter") : recipe);
                 Stream.of("before", "after")
-                        .forEach(
-                                it ->
-                                        modules.append(
-                                                "<module>"
-                                                        + project(kind, boot, it).getFileName()
-                                                        + "</module>"));
+                        .forEach(it -> modules.append(
+                                "<module>" + project(kind, boot, it).getFileName() + "</module>"));
             }
         }
         Workspace.write(
@@ -157,61 +124,47 @@ class SwapTest {
 
     @ParameterizedTest(name = "{0} on Spring Boot {1}")
     @MethodSource("applications")
-    void anApplicationDoesWhatItDidBeforeAlsoWithGossipSwitchedOff(Kind kind, int boot)
-            throws Exception {
-        List<String> before =
-                facts(
-                        project(kind, boot, "before"),
-                        "--eureka.client.register-with-eureka=false",
-                        "--eureka.client.fetch-registry=false");
+    void anApplicationDoesWhatItDidBeforeAlsoWithGossipSwitchedOff(Kind kind, int boot) throws Exception {
+        List<String> before = facts(
+                project(kind, boot, "before"),
+                "--eureka.client.register-with-eureka=false",
+                "--eureka.client.fetch-registry=false");
         List<String> after =
-                facts(
-                        project(kind, boot, "after"),
-                        "--gossip.discovery.bind.port=0",
-                        "--gossip.discovery.seeds=");
-        List<String> off =
-                facts(
-                        project(kind, boot, "after"),
-                        "--gossip.discovery.enabled=false",
-                        "--gossip.discovery.load-balancer.fallback=http://{service}");
+                facts(project(kind, boot, "after"), "--gossip.discovery.bind.port=0", "--gossip.discovery.seeds=");
+        List<String> off = facts(
+                project(kind, boot, "after"),
+                "--gossip.discovery.enabled=false",
+                "--gossip.discovery.load-balancer.fallback=http://{service}");
 
         for (String part : List.of("configuration ", "converter ", "endpoint ", "sent ")) {
             assertThat(before).anyMatch(it -> it.startsWith(part));
         }
-        SoftAssertions.assertSoftly(
-                softly -> {
-                    softly.assertThat(differences(before, after)).as("after the swap").isEmpty();
-                    softly.assertThat(differences(before, off))
-                            .as("switched off")
-                            .allMatch(
-                                    it ->
-                                            it.matches(
-                                                    "lost (endpoint serviceregistry|.*ServiceRegistryEndpoint.*)"));
-                });
+        SoftAssertions.assertSoftly(softly -> {
+            softly.assertThat(differences(before, after)).as("after the swap").isEmpty();
+            softly.assertThat(differences(before, off))
+                    .as("switched off")
+                    .allMatch(it -> it.matches("lost (endpoint serviceregistry|.*ServiceRegistryEndpoint.*)"));
+        });
     }
 
     @Test
     void theTrainingRunOfTheGuideNeedsNoKeyFile(Release release) throws IOException {
         Path image = Files.createDirectory(projects.resolve("image"));
-        Files.copy(
-                project(Kind.MVC, 4, "after").resolve("target/application.jar"),
-                image.resolve("app.jar"));
+        Files.copy(project(Kind.MVC, 4, "after").resolve("target/application.jar"), image.resolve("app.jar"));
         Files.writeString(
                 image.resolve("application.yaml"),
                 new GuidePage("migrate.md", SwapTest.class).block("key-file").text()
                         + "spring.application.name: shop\necho: none\n");
-        String commands =
-                new GuidePage("deploy.md", SwapTest.class).block("ArchiveClassesAtExit").text();
+        String commands = new GuidePage("deploy.md", SwapTest.class)
+                .block("ArchiveClassesAtExit")
+                .text();
 
         release.workspace.shell(image, commands).assertSuccess();
 
         assertThat(image.resolve("app/app.jsa")).isNotEmptyFile();
-        assertThat(
-                        release.workspace
-                                .shell(
-                                        image,
-                                        "java -Dspring.context.exit=onRefresh -jar app/app.jar")
-                                .assertFailure())
+        assertThat(release.workspace
+                        .shell(image, "java -Dspring.context.exit=onRefresh -jar app/app.jar")
+                        .assertFailure())
                 .contains("key-file");
     }
 
@@ -227,27 +180,23 @@ class SwapTest {
     private static List<String> facts(Path project, String... ofRegistry) throws Exception {
         String url = "http://127.0.0.1:" + echo.getAddress().getPort();
         List<String> arguments = new ArrayList<>(List.of(ofRegistry));
-        arguments.addAll(
-                List.of(
-                        "--spring.application.name=shop",
-                        "--echo=" + url,
-                        "--spring.cloud.discovery.client.simple.instances.echo[0].uri=" + url,
-                        "--management.endpoints.web.exposure.include=*",
-                        "--management.endpoint.gateway.access=read-only"));
+        arguments.addAll(List.of(
+                "--spring.application.name=shop",
+                "--echo=" + url,
+                "--spring.cloud.discovery.client.simple.instances.echo[0].uri=" + url,
+                "--management.endpoints.web.exposure.include=*",
+                "--management.endpoint.gateway.access=read-only"));
         for (String gateway : List.of("webflux", "webmvc")) {
             String route = "--spring.cloud.gateway.server." + gateway + ".routes[0].";
-            arguments.addAll(
-                    List.of(
-                            route + "id=written",
-                            route + "uri=lb://echo",
-                            route + "predicates[0]=Path=/call",
-                            route + "filters[0]=AddRequestHeader=X-Filter,ran"));
+            arguments.addAll(List.of(
+                    route + "id=written",
+                    route + "uri=lb://echo",
+                    route + "predicates[0]=Path=/call",
+                    route + "filters[0]=AddRequestHeader=X-Filter,ran"));
         }
         try (Program program = new Program(project, arguments.toArray(String[]::new))) {
             List<String> facts = new ArrayList<>(program.get("/facts").lines().toList());
-            program.get("/call")
-                    .lines()
-                    .forEach(it -> facts.add("sent " + it.replaceAll(":\\d{4,5}|port: \\d+", "")));
+            program.get("/call").lines().forEach(it -> facts.add("sent " + it.replaceAll(":\\d{4,5}|port: \\d+", "")));
             JsonMapper json = new JsonMapper();
             json.readTree(program.get("/actuator"))
                     .get("_links")
@@ -255,13 +204,7 @@ class SwapTest {
                     .forEach(it -> facts.add("endpoint " + it));
             if (facts.contains("endpoint gateway")) {
                 json.readTree(program.get("/actuator/gateway/routes"))
-                        .forEach(
-                                it ->
-                                        facts.add(
-                                                "route "
-                                                        + it.toString()
-                                                                .replaceAll(
-                                                                        "\\$\\$Lambda\\S+", "")));
+                        .forEach(it -> facts.add("route " + it.toString().replaceAll("\\$\\$Lambda\\S+", "")));
             }
             return facts;
         }
@@ -271,9 +214,7 @@ class SwapTest {
     private static void describeRequest(HttpExchange exchange) throws IOException {
         StringBuilder text = new StringBuilder();
         exchange.getRequestHeaders()
-                .forEach(
-                        (name, values) ->
-                                text.append(name + ": " + String.join(",", values) + "\n"));
+                .forEach((name, values) -> text.append(name + ": " + String.join(",", values) + "\n"));
         text.append("body " + new String(exchange.getRequestBody().readAllBytes(), UTF_8));
         byte[] bytes = text.toString().getBytes(UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "text/plain");
@@ -287,37 +228,25 @@ class SwapTest {
         return projects.resolve(kind + "-" + boot + "-" + time);
     }
 
-    private static void write(Release release, Kind kind, int boot, String time, String registry)
-            throws IOException {
-        String clients =
-                boot == 3
-                        ? ""
-                        : kind == Kind.MVC
-                                ? " spring-boot-starter-restclient"
-                                : kind == Kind.WEBFLUX ? " spring-boot-starter-webclient" : "";
+    private static void write(Release release, Kind kind, int boot, String time, String registry) throws IOException {
+        String clients = boot == 3
+                ? ""
+                : kind == Kind.MVC
+                        ? " spring-boot-starter-restclient"
+                        : kind == Kind.WEBFLUX ? " spring-boot-starter-webclient" : "";
         Path project = project(kind, boot, time);
-        release.writePom(
-                project,
-                BOOT.get(boot),
-                """
+        release.writePom(project, BOOT.get(boot), """
                 <dependencyManagement><dependencies><dependency>
                     <groupId>org.springframework.cloud</groupId><artifactId>spring-cloud-dependencies</artifactId>
                     <version>%s</version><type>pom</type><scope>import</scope>
                 </dependency></dependencies></dependencyManagement>
                 <dependencies>%s%s</dependencies>
-                """
-                        .formatted(
-                                CLOUD.get(boot),
-                                dependencies(
-                                        "spring-boot-starter-actuator " + kind.artifacts + clients),
-                                registry));
+                """.formatted(
+                CLOUD.get(boot), dependencies("spring-boot-starter-actuator " + kind.artifacts + clients), registry));
         Path sources = project.resolve("src/main/java/example");
         Workspace.write(
-                sources.resolve("Swapped.java"),
-                Files.readString(Path.of("src/test/resources/example/Swapped.java")));
-        Workspace.write(
-                sources.resolve("Caller.java"),
-                """
+                sources.resolve("Swapped.java"), Files.readString(Path.of("src/test/resources/example/Swapped.java")));
+        Workspace.write(sources.resolve("Caller.java"), """
                 package example;
                 import org.springframework.beans.factory.annotation.*;
                 import org.springframework.web.bind.annotation.*;
@@ -326,16 +255,14 @@ class SwapTest {
                     @Value("${echo}") String echo;
                     %s
                 }
-                """
-                        .formatted(kind.code));
+                """.formatted(kind.code));
     }
 
     private static String dependencies(String artifacts) {
         return Stream.of(artifacts.split(" "))
-                .map(
-                        it ->
-                                "<dependency><groupId>org.springframework.%s</groupId><artifactId>%s</artifactId></dependency>"
-                                        .formatted(it.split("-")[1], it))
+                .map(it ->
+                        "<dependency><groupId>org.springframework.%s</groupId><artifactId>%s</artifactId></dependency>"
+                                .formatted(it.split("-")[1], it))
                 .collect(Collectors.joining());
     }
 }

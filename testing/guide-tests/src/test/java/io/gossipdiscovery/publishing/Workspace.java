@@ -3,7 +3,6 @@ package io.gossipdiscovery.publishing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -68,18 +67,14 @@ final class Workspace implements AutoCloseable {
         linkAllBut("gossipdiscovery", cache.resolve("io"), folder.resolve("cache/io"));
 
         Files.setPosixFilePermissions(
-                Files.createDirectory(folder.resolve("gnupg")),
-                PosixFilePermissions.fromString("rwx------"));
+                Files.createDirectory(folder.resolve("gnupg")), PosixFilePermissions.fromString("rwx------"));
         gpg("--passphrase=", "--quick-generate-key", EMAIL, "ed25519", "sign").assertSuccess();
     }
 
     /** Downloads the Maven that {@link #dev} then uses. Central's plugin does not run on 3.8. */
     void useCurrentMaven() {
         String artifact = "-Dartifact=org.apache.maven:apache-maven:" + MAVEN + ":tar.gz:bin";
-        maven(
-                        sources,
-                        List.of("--non-recursive", artifact, "-DoutputDirectory=" + folder),
-                        "dependency:unpack")
+        maven(sources, List.of("--non-recursive", artifact, "-DoutputDirectory=" + folder), "dependency:unpack")
                 .assertSuccess();
     }
 
@@ -96,10 +91,7 @@ final class Workspace implements AutoCloseable {
      * local repository.
      */
     Result asPrinted(String command) {
-        return run(
-                sources,
-                List.of(command.split(" ")),
-                List.of("-Dmaven.repo.local=" + folder.resolve("cache")));
+        return run(sources, List.of(command.split(" ")), List.of("-Dmaven.repo.local=" + folder.resolve("cache")));
     }
 
     Result shell(Path directory, String commands) {
@@ -108,17 +100,8 @@ final class Workspace implements AutoCloseable {
 
     /** Runs a verb of the script {@code dev} in the copy. */
     Result dev(String verb, List<String> options, String... arguments) {
-        String path =
-                "PATH="
-                        + folder.resolve("apache-maven-" + MAVEN + "/bin")
-                        + ":"
-                        + System.getenv("PATH");
-        return run(
-                sources,
-                List.of("env", path, "./dev", verb),
-                mavenOptions(),
-                options,
-                List.of(arguments));
+        String path = "PATH=" + folder.resolve("apache-maven-" + MAVEN + "/bin") + ":" + System.getenv("PATH");
+        return run(sources, List.of("env", path, "./dev", verb), mavenOptions(), options, List.of(arguments));
     }
 
     private List<String> mavenOptions() {

@@ -1,22 +1,22 @@
 package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.Http.LIMIT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.JsonPath;
-
 import de.codecentric.boot.admin.server.config.EnableAdminServer;
 import de.codecentric.boot.admin.server.domain.entities.Instance;
 import de.codecentric.boot.admin.server.domain.entities.InstanceRepository;
 import de.codecentric.boot.admin.server.domain.events.InstanceEvent;
 import de.codecentric.boot.admin.server.domain.events.InstanceStatusChangedEvent;
 import de.codecentric.boot.admin.server.notify.AbstractStatusChangeNotifier;
-
 import io.gossipdiscovery.spring.admin.GossipAdminAutoConfiguration;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -35,13 +35,7 @@ import org.springframework.cloud.netflix.eureka.server.EnableEurekaServer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-
 import reactor.core.publisher.Mono;
-
-import java.io.IOException;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 
 /** A real Spring Boot Admin without any setting of its own. It has Eureka's client, too. */
 @TestInstance(Lifecycle.PER_CLASS)
@@ -54,24 +48,19 @@ class AdminServerTest {
 
     @BeforeAll
     void start() {
-        String server =
-                Applications.port(
-                        applications.start(
-                                "eureka-server",
-                                EurekaServer.class,
-                                ONLY_EUREKA,
-                                "eureka.client.enabled=true",
-                                "eureka.client.register-with-eureka=false",
-                                "eureka.client.fetch-registry=false",
-                                "eureka.instance.hostname=localhost",
-                                "eureka.server.use-read-only-response-cache=false",
-                                "eureka.server.wait-time-in-ms-when-sync-empty=0"));
+        String server = Applications.port(applications.start(
+                "eureka-server",
+                EurekaServer.class,
+                ONLY_EUREKA,
+                "eureka.client.enabled=true",
+                "eureka.client.register-with-eureka=false",
+                "eureka.client.fetch-registry=false",
+                "eureka.instance.hostname=localhost",
+                "eureka.server.use-read-only-response-cache=false",
+                "eureka.server.wait-time-in-ms-when-sync-empty=0"));
         applications.start("legacy", ShopApplication.class, withEureka(server, ONLY_EUREKA));
-        admin =
-                applications.start(
-                        "admin",
-                        Admin.class,
-                        withEureka(server, "eureka.client.register-with-eureka=false"));
+        admin = applications.start(
+                "admin", Admin.class, withEureka(server, "eureka.client.register-with-eureka=false"));
     }
 
     @AfterAll
@@ -81,19 +70,17 @@ class AdminServerTest {
 
     @Test
     void anApplicationIsListedWithItsManagementPortUntilItStops() throws Exception {
-        ConfigurableApplicationContext shop =
-                applications.start(
-                        "shop",
-                        ShopApplication.class,
-                        "gossip.discovery.metadata.tags.team=carts",
-                        "management.server.port=0",
-                        "management.server.base-path=/manage");
+        ConfigurableApplicationContext shop = applications.start(
+                "shop",
+                ShopApplication.class,
+                "gossip.discovery.metadata.tags.team=carts",
+                "management.server.port=0",
+                "management.server.base-path=/manage");
         String management = shop.getEnvironment().getRequiredProperty("local.management.port");
         assertThat(management).isNotEqualTo(Applications.port(shop));
 
         awaitStatus("shop", "UP");
-        assertThat(read("shop", "registration.managementUrl").get(0))
-                .contains(":" + management + "/manage");
+        assertThat(read("shop", "registration.managementUrl").get(0)).contains(":" + management + "/manage");
         assertThat(read("shop", "registration.healthUrl").get(0))
                 .endsWith(":" + management + "/manage/actuator/health");
         assertThat(read("shop", "tags.team")).containsExactly("carts");
@@ -106,7 +93,8 @@ class AdminServerTest {
     @Test
     void aCrashedInstanceIsOfflineAlsoAfterAnotherApplicationTookItsGossipPort() throws Exception {
         ConfigurableApplicationContext vets = applications.start("vets", ShopApplication.class);
-        int gossipPort = vets.getBean(GossipNode.class).discovery().self().address().port();
+        int gossipPort =
+                vets.getBean(GossipNode.class).discovery().self().address().port();
         awaitStatus("vets", "UP");
 
         Applications.kill(vets);
@@ -114,21 +102,19 @@ class AdminServerTest {
         awaitNotification("vets OFFLINE");
         awaitNobodyCalls("vets");
 
-        applications.start(
-                "visits", ShopApplication.class, "gossip.discovery.bind.port=" + gossipPort);
+        applications.start("visits", ShopApplication.class, "gossip.discovery.bind.port=" + gossipPort);
         awaitStatus("visits", "UP");
         assertThat(read("vets", "statusInfo.status")).containsExactly("OFFLINE");
     }
 
     @Test
     void anUnhealthyInstanceIsDownUntilItRecovers() {
-        ConfigurableApplicationContext stock =
-                applications.start(
-                        "stock",
-                        ShopApplication.class,
-                        "management.endpoint.health.probes.enabled=true",
-                        "gossip.discovery.registration.health-check-interval=1s",
-                        "gossip.discovery.registration.health-group=liveness");
+        ConfigurableApplicationContext stock = applications.start(
+                "stock",
+                ShopApplication.class,
+                "management.endpoint.health.probes.enabled=true",
+                "gossip.discovery.registration.health-check-interval=1s",
+                "gossip.discovery.registration.health-group=liveness");
         awaitStatus("stock", "UP");
 
         AvailabilityChangeEvent.publish(stock, LivenessState.BROKEN);
@@ -169,9 +155,7 @@ class AdminServerTest {
                         "eureka.client.enabled=true",
                         // The server brings Jersey. Clients must not use it.
                         "eureka.client.jersey.enabled=false",
-                        "eureka.client.service-url.defaultZone=http://127.0.0.1:"
-                                + server
-                                + "/eureka/",
+                        "eureka.client.service-url.defaultZone=http://127.0.0.1:" + server + "/eureka/",
                         "eureka.client.registry-fetch-interval-seconds=1",
                         "eureka.client.initial-instance-info-replication-interval-seconds=0",
                         "eureka.client.should-unregister-on-shutdown=false",
@@ -184,11 +168,9 @@ class AdminServerTest {
     /** Waits until Admin lists one instance of the service for each status, and no other. */
     private void awaitStatus(String service, String... statuses) {
         await().atMost(LIMIT)
-                .untilAsserted(
-                        () ->
-                                assertThat(read(service, "statusInfo.status"))
-                                        .as("%s", read(service, "statusInfo"))
-                                        .containsExactly(statuses));
+                .untilAsserted(() -> assertThat(read(service, "statusInfo.status"))
+                        .as("%s", read(service, "statusInfo"))
+                        .containsExactly(statuses));
     }
 
     private void awaitNotification(String text) {
@@ -198,16 +180,14 @@ class AdminServerTest {
 
     private void awaitNobodyCalls(String service) {
         await().atMost(LIMIT)
-                .until(
-                        () ->
-                                admin.getBean(DiscoveryClient.class).getInstances(service).isEmpty()
-                                        && admin.getBean(LoadBalancerClient.class).choose(service)
-                                                == null);
+                .until(() -> admin.getBean(DiscoveryClient.class)
+                                .getInstances(service)
+                                .isEmpty()
+                        && admin.getBean(LoadBalancerClient.class).choose(service) == null);
     }
 
     /** Returns a field of each instance of a service that Admin lists. */
-    private List<String> read(String service, String field)
-            throws IOException, InterruptedException {
+    private List<String> read(String service, String field) throws IOException, InterruptedException {
         return JsonPath.read(
                 Http.get(Applications.port(admin), "/instances").body(),
                 "$[?(@.registration.name == '" + service + "')]." + field);

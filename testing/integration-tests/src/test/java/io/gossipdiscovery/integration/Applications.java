@@ -1,12 +1,6 @@
 package io.gossipdiscovery.integration;
 
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.web.server.context.WebServerApplicationContext;
-import org.springframework.context.ConfigurableApplicationContext;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -14,24 +8,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * Starts applications on free ports, in a cluster of their own. The first one with a node is the
  * seed of the others.
  */
 final class Applications implements AutoCloseable {
-    private static final List<String> DEFAULTS =
-            List.of(
-                    "server.port=0",
-                    "gossip.discovery.bind.port=0",
-                    "gossip.discovery.shutdown.drain=50ms",
-                    "eureka.client.enabled=false",
-                    "gossip.discovery.enabled=true",
-                    "spring.cloud.gateway.server.webflux.enabled=false",
-                    "spring.cloud.loadbalancer.retry.enabled=false",
-                    "gossip.discovery.load-balancer.retry=true",
-                    "spring.main.banner-mode=off",
-                    "logging.level.root=warn");
+    private static final List<String> DEFAULTS = List.of(
+            "server.port=0",
+            "gossip.discovery.bind.port=0",
+            "gossip.discovery.shutdown.drain=50ms",
+            "eureka.client.enabled=false",
+            "gossip.discovery.enabled=true",
+            "spring.cloud.gateway.server.webflux.enabled=false",
+            "spring.cloud.loadbalancer.retry.enabled=false",
+            "gossip.discovery.load-balancer.retry=true",
+            "spring.main.banner-mode=off",
+            "logging.level.root=warn");
 
     private final String cluster = "test-" + UUID.randomUUID();
     private final Deque<ConfigurableApplicationContext> contexts = new ArrayDeque<>();
@@ -48,8 +45,7 @@ final class Applications implements AutoCloseable {
      * @param properties as {@code name=value}; they override the defaults. A name alone removes its
      *     default
      */
-    ConfigurableApplicationContext start(
-            WebApplicationType type, String name, Class<?> source, String... properties) {
+    ConfigurableApplicationContext start(WebApplicationType type, String name, Class<?> source, String... properties) {
         List<String> all = new ArrayList<>(DEFAULTS);
         all.add("spring.application.name=" + name);
         all.add("gossip.discovery.cluster=" + cluster);
@@ -63,15 +59,15 @@ final class Applications implements AutoCloseable {
         Map<String, String> arguments = new LinkedHashMap<>();
         all.forEach(pair -> arguments.put(pair.split("=")[0], "--" + pair));
         arguments.values().removeIf(it -> !it.contains("="));
-        ConfigurableApplicationContext context =
-                new SpringApplicationBuilder(source)
-                        .web(type)
-                        .registerShutdownHook(false)
-                        .run(arguments.values().toArray(String[]::new));
+        ConfigurableApplicationContext context = new SpringApplicationBuilder(source)
+                .web(type)
+                .registerShutdownHook(false)
+                .run(arguments.values().toArray(String[]::new));
         contexts.push(context);
         if (seed.isEmpty()) {
             context.getBeanProvider(NodeLifecycle.class)
-                    .ifAvailable(node -> seed = node.discovery().self().address().toString());
+                    .ifAvailable(
+                            node -> seed = node.discovery().self().address().toString());
         }
         return context;
     }

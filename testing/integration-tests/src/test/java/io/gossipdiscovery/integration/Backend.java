@@ -17,7 +17,6 @@ import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-
 import javax.net.ServerSocketFactory;
 
 /** An HTTP/1.1 server that records each request as it arrives, and can fail in several ways. */
@@ -153,9 +152,7 @@ final class Backend implements AutoCloseable {
 
     private void serve(Socket connection) {
         try (connection) {
-            BufferedReader in =
-                    new BufferedReader(
-                            new InputStreamReader(connection.getInputStream(), ISO_8859_1));
+            BufferedReader in = new BufferedReader(new InputStreamReader(connection.getInputStream(), ISO_8859_1));
             int first;
             while ((first = in.read()) >= 0) {
                 if (first == TLS_HANDSHAKE) {

@@ -1,10 +1,16 @@
 package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.Http.LIMIT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -23,14 +29,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
-import java.util.concurrent.ConcurrentLinkedQueue;
-
 /** Spring Cloud Bus works without a message broker. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BusTest {
@@ -43,17 +41,16 @@ class BusTest {
         file = directory.resolve("shared.properties");
         Files.writeString(file, "price=1");
         for (String name : List.of("cart", "cart", "stock")) {
-            contexts.add(
-                    applications.start(
-                            name,
-                            BusApplication.class,
-                            "spring.config.import=file:" + file,
-                            "spring.cloud.bus.trace.enabled=true",
-                            "spring.cloud.bus.env.enabled=true",
-                            // Without it, both carts have one bus id, because they share a JVM.
-                            "spring.application.index=" + contexts.size(),
-                            "management.endpoints.web.exposure.include=busrefresh,busenv",
-                            "gossip.discovery.join.required=" + !contexts.isEmpty()));
+            contexts.add(applications.start(
+                    name,
+                    BusApplication.class,
+                    "spring.config.import=file:" + file,
+                    "spring.cloud.bus.trace.enabled=true",
+                    "spring.cloud.bus.env.enabled=true",
+                    // Without it, both carts have one bus id, because they share a JVM.
+                    "spring.application.index=" + contexts.size(),
+                    "management.endpoints.web.exposure.include=busrefresh,busenv",
+                    "gossip.discovery.join.required=" + !contexts.isEmpty()));
         }
     }
 
@@ -69,8 +66,7 @@ class BusTest {
 
         post("/actuator/busrefresh", "");
 
-        await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(prices()).containsExactly("2", "2", "2"));
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(prices()).containsExactly("2", "2", "2"));
     }
 
     @Test
@@ -81,11 +77,9 @@ class BusTest {
         // With Spring Boot 3, the sender also applies what it sends to others.
         String atSender = BootLine.IS_BOOT_3 ? "blue" : "red";
         await().atMost(LIMIT)
-                .untilAsserted(
-                        () ->
-                                assertThat(contexts)
-                                        .extracting(it -> it.getEnvironment().getProperty("color"))
-                                        .containsExactly(atSender, "red", "blue"));
+                .untilAsserted(() -> assertThat(contexts)
+                        .extracting(it -> it.getEnvironment().getProperty("color"))
+                        .containsExactly(atSender, "red", "blue"));
     }
 
     @Test
@@ -96,24 +90,22 @@ class BusTest {
 
         sender.publishEvent(sale);
 
-        await().atMost(LIMIT)
-                .untilAsserted(
-                        () -> {
-                            assertThat(contexts)
-                                    .allSatisfy(
-                                            it ->
-                                                    assertThat(received(it, SaleStarted.class))
-                                                            .extracting(SaleStarted::getProduct)
-                                                            .containsExactly("shoes"));
-                            assertThat(received(sender, AckRemoteApplicationEvent.class))
-                                    .filteredOn(ack -> ack.getAckId().equals(sale.getId()))
-                                    .extracting(RemoteApplicationEvent::getOriginService)
-                                    .containsExactlyInAnyOrderElementsOf(busIds());
-                        });
+        await().atMost(LIMIT).untilAsserted(() -> {
+            assertThat(contexts)
+                    .allSatisfy(it -> assertThat(received(it, SaleStarted.class))
+                            .extracting(SaleStarted::getProduct)
+                            .containsExactly("shoes"));
+            assertThat(received(sender, AckRemoteApplicationEvent.class))
+                    .filteredOn(ack -> ack.getAckId().equals(sale.getId()))
+                    .extracting(RemoteApplicationEvent::getOriginService)
+                    .containsExactlyInAnyOrderElementsOf(busIds());
+        });
     }
 
     private List<String> busIds() {
-        return contexts.stream().map(it -> it.getBean(ServiceMatcher.class).getBusId()).toList();
+        return contexts.stream()
+                .map(it -> it.getBean(ServiceMatcher.class).getBusId())
+                .toList();
     }
 
     private List<String> prices() {

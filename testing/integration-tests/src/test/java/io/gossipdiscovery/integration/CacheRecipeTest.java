@@ -1,13 +1,14 @@
 package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.Http.LIMIT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.spring.events.GossipEvents;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.util.List;
+import java.util.UUID;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,11 +32,6 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.support.TransactionTemplate;
 
-import java.util.List;
-import java.util.UUID;
-
-import javax.sql.DataSource;
-
 /** Runs the events guide's recipe for caches on two instances that share a database. */
 @TestInstance(Lifecycle.PER_CLASS)
 class CacheRecipeTest {
@@ -53,16 +49,15 @@ class CacheRecipeTest {
         writer = applications.start(WebApplicationType.NONE, "shop", Shop.class, settings);
         reader = applications.start(WebApplicationType.NONE, "shop", Shop.class, settings);
         await().atMost(LIMIT)
-                .until(() -> writer.getBean(GossipNode.class).discovery().members().size() == 2);
-        writer.getBean(JdbcTemplate.class)
-                .execute("create table price (product varchar primary key, cents int)");
+                .until(() ->
+                        writer.getBean(GossipNode.class).discovery().members().size() == 2);
+        writer.getBean(JdbcTemplate.class).execute("create table price (product varchar primary key, cents int)");
     }
 
     @BeforeEach
     void fillBothCaches() {
         awaitEarlierEvents();
-        writer.getBean(JdbcTemplate.class)
-                .execute("merge into price values ('shoes', 100), ('hats', 200)");
+        writer.getBean(JdbcTemplate.class).execute("merge into price values ('shoes', 100), ('hats', 200)");
         for (ConfigurableApplicationContext instance : List.of(writer, reader)) {
             cache(instance).clear();
             prices(instance).cents("shoes");
@@ -77,13 +72,11 @@ class CacheRecipeTest {
 
     @Test
     void bothInstancesEvictTheEntryAfterTheCommitAndNotBefore() {
-        transaction()
-                .executeWithoutResult(
-                        status -> {
-                            prices(writer).change("shoes", 150);
-                            awaitEarlierEvents();
-                            assertThat(cached(reader, "shoes")).isEqualTo(100);
-                        });
+        transaction().executeWithoutResult(status -> {
+            prices(writer).change("shoes", 150);
+            awaitEarlierEvents();
+            assertThat(cached(reader, "shoes")).isEqualTo(100);
+        });
 
         assertThat(prices(writer).cents("shoes")).isEqualTo(150);
         awaitEarlierEvents();
@@ -93,12 +86,10 @@ class CacheRecipeTest {
 
     @Test
     void aRollbackEvictsNothing() {
-        transaction()
-                .executeWithoutResult(
-                        status -> {
-                            prices(writer).change("shoes", 150);
-                            status.setRollbackOnly();
-                        });
+        transaction().executeWithoutResult(status -> {
+            prices(writer).change("shoes", 150);
+            status.setRollbackOnly();
+        });
 
         awaitEarlierEvents();
         assertThat(cached(writer, "shoes")).isEqualTo(100);
@@ -108,13 +99,10 @@ class CacheRecipeTest {
     /** An event that cannot be read counts as lost. */
     @Test
     void aLostEventClearsTheCache() {
-        writer.getBean(GossipNode.class)
-                .discovery()
-                .messaging()
-                .publish(PriceChanged.class.getName(), new byte[] {'?'});
+        writer.getBean(GossipNode.class).discovery().messaging().publish(PriceChanged.class.getName(), new byte[] {'?'
+        });
 
-        await().atMost(LIMIT)
-                .until(() -> cached(reader, "shoes") == null && cached(reader, "hats") == null);
+        await().atMost(LIMIT).until(() -> cached(reader, "shoes") == null && cached(reader, "hats") == null);
     }
 
     /** The events of one publisher arrive in order, so this waits for a last one. */
@@ -123,8 +111,7 @@ class CacheRecipeTest {
         cache(writer).put(marker, 0);
         cache(reader).put(marker, 0);
         writer.getBean(GossipEvents.class).publish(new PriceChanged(marker));
-        await().atMost(LIMIT)
-                .until(() -> cached(writer, marker) == null && cached(reader, marker) == null);
+        await().atMost(LIMIT).until(() -> cached(writer, marker) == null && cached(reader, marker) == null);
     }
 
     private TransactionTemplate transaction() {

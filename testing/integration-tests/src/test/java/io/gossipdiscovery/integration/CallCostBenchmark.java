@@ -3,18 +3,7 @@ package io.gossipdiscovery.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-
 import io.gossipdiscovery.model.Instance;
-
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.http.HttpStatus;
-import org.springframework.mock.http.client.MockClientHttpRequest;
-import org.springframework.mock.http.client.MockClientHttpResponse;
-import org.springframework.web.client.RestClient;
-
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,6 +15,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.http.HttpStatus;
+import org.springframework.mock.http.client.MockClientHttpRequest;
+import org.springframework.mock.http.client.MockClientHttpResponse;
+import org.springframework.web.client.RestClient;
 
 /** The time and the memory of one load-balanced call of a {@code RestClient} without a network. */
 class CallCostBenchmark {
@@ -61,29 +58,15 @@ class CallCostBenchmark {
                 Applications third = new Applications();
                 Applications fourth = new Applications();
                 Applications fifth = new Applications()) {
-            List<RestClient> clients =
-                    List.of(
-                            client(
-                                    ComparedCallers.start(first, instances(3), true, settings),
-                                    status),
-                            client(
-                                    ComparedCallers.start(second, instances(1000), true, settings),
-                                    status),
-                            client(
-                                    ComparedCallers.start(third, instances(1000), false, settings),
-                                    status));
+            List<RestClient> clients = List.of(
+                    client(ComparedCallers.start(first, instances(3), true, settings), status),
+                    client(ComparedCallers.start(second, instances(1000), true, settings), status),
+                    client(ComparedCallers.start(third, instances(1000), false, settings), status));
             List<Cost> costs = medians(clients);
             // The JIT is warm by now, so these two differ only in the number of instances.
-            Cost firstOfFew =
-                    firstCalls(
-                            client(
-                                    ComparedCallers.start(fourth, instances(3), true, settings),
-                                    status));
+            Cost firstOfFew = firstCalls(client(ComparedCallers.start(fourth, instances(3), true, settings), status));
             Cost firstOfMany =
-                    firstCalls(
-                            client(
-                                    ComparedCallers.start(fifth, instances(1000), true, settings),
-                                    status));
+                    firstCalls(client(ComparedCallers.start(fifth, instances(1000), true, settings), status));
             System.out.printf(
                     "reactive %s, %s, status %d: 3 instances %s; 1,000 instances %s; plain Spring Cloud with 1,000 %s; calls 2 to 201: %s and %s%n",
                     isReactive,
@@ -105,25 +88,16 @@ class CallCostBenchmark {
     @ValueSource(booleans = {false, true})
     void weightsCostLittleMoreThanWithPlainSpringCloud(boolean isReactive) {
         String[] settings = {
-            "spring.cloud.discovery.reactive.enabled=" + isReactive,
-            "spring.cloud.loadbalancer.configurations=weighted"
+            "spring.cloud.discovery.reactive.enabled=" + isReactive, "spring.cloud.loadbalancer.configurations=weighted"
         };
-        List<Instance> weighted =
-                instances(30).stream()
-                        .map(it -> it.withMetadata("weight", String.valueOf(100 - it.port() % 7)))
-                        .toList();
+        List<Instance> weighted = instances(30).stream()
+                .map(it -> it.withMetadata("weight", String.valueOf(100 - it.port() % 7)))
+                .toList();
         try (Applications first = new Applications();
                 Applications second = new Applications()) {
-            List<Cost> costs =
-                    medians(
-                            List.of(
-                                    client(
-                                            ComparedCallers.start(first, weighted, true, settings),
-                                            HttpStatus.OK),
-                                    client(
-                                            ComparedCallers.start(
-                                                    second, weighted, false, settings),
-                                            HttpStatus.OK)));
+            List<Cost> costs = medians(List.of(
+                    client(ComparedCallers.start(first, weighted, true, settings), HttpStatus.OK),
+                    client(ComparedCallers.start(second, weighted, false, settings), HttpStatus.OK)));
 
             System.out.printf(
                     "reactive %s, 30 weighted instances: %s; plain Spring Cloud %s%n",
@@ -135,29 +109,20 @@ class CallCostBenchmark {
     /** Measures elapsed time, which includes the time that threads wait for the balancer's lock. */
     @ParameterizedTest
     @CsvSource({"false, 1", "false, 64", "true, 1", "true, 64"})
-    void aCallCostsLittleMoreThanWithPlainSpringCloud(boolean isReactive, int threads)
-            throws Exception {
+    void aCallCostsLittleMoreThanWithPlainSpringCloud(boolean isReactive, int threads) throws Exception {
         String setting = "spring.cloud.discovery.reactive.enabled=" + isReactive;
         ExecutorService pool = Executors.newFixedThreadPool(threads);
         try (Applications first = new Applications();
                 Applications second = new Applications()) {
-            RestClient ours =
-                    client(
-                            ComparedCallers.start(first, instances(3), true, setting),
-                            HttpStatus.OK);
-            RestClient plain =
-                    client(
-                            ComparedCallers.start(second, instances(3), false, setting),
-                            HttpStatus.OK);
+            RestClient ours = client(ComparedCallers.start(first, instances(3), true, setting), HttpStatus.OK);
+            RestClient plain = client(ComparedCallers.start(second, instances(3), false, setting), HttpStatus.OK);
             List<Double> ratios = new ArrayList<>();
             for (int round = 0; round < ROUNDS; round++) {
                 ratios.add(elapsed(ours, pool, threads) / elapsed(plain, pool, threads));
             }
             Collections.sort(ratios);
             double median = ratios.get(ROUNDS / 2);
-            System.out.printf(
-                    "reactive %s, %d threads: %.2f times plain Spring Cloud%n",
-                    isReactive, threads, median);
+            System.out.printf("reactive %s, %d threads: %.2f times plain Spring Cloud%n", isReactive, threads, median);
 
             assertThat(median).isLessThan(MAX_RATIO_TO_PLAIN);
         } finally {
@@ -165,8 +130,7 @@ class CallCostBenchmark {
         }
     }
 
-    private static double elapsed(RestClient client, ExecutorService pool, int threads)
-            throws Exception {
+    private static double elapsed(RestClient client, ExecutorService pool, int threads) throws Exception {
         Callable<Cost> calls = () -> measure(client, 5 * CALLS_PER_ROUND / threads);
         long start = System.nanoTime();
         for (Future<Cost> it : pool.invokeAll(Collections.nCopies(threads, calls))) {
@@ -198,9 +162,7 @@ class CallCostBenchmark {
         long bytes = THREADS.getCurrentThreadAllocatedBytes();
         long nanos = THREADS.getCurrentThreadCpuTime();
         for (int i = 0; i < calls; i++) {
-            client.get()
-                    .uri("http://stock/")
-                    .exchange((request, response) -> response.getStatusCode());
+            client.get().uri("http://stock/").exchange((request, response) -> response.getStatusCode());
         }
         return new Cost(
                 (THREADS.getCurrentThreadCpuTime() - nanos) / 1e3 / calls,
@@ -209,21 +171,18 @@ class CallCostBenchmark {
 
     private static RestClient client(ConfigurableApplicationContext caller, HttpStatus status) {
         return caller.getBean(RestClient.Builder.class)
-                .requestFactory(
-                        (uri, method) -> {
-                            MockClientHttpRequest request = new MockClientHttpRequest(method, uri);
-                            request.setResponse(new MockClientHttpResponse(new byte[0], status));
-                            return request;
-                        })
+                .requestFactory((uri, method) -> {
+                    MockClientHttpRequest request = new MockClientHttpRequest(method, uri);
+                    request.setResponse(new MockClientHttpResponse(new byte[0], status));
+                    return request;
+                })
                 .build();
     }
 
     private static List<Instance> instances(int count) {
         return IntStream.range(0, count)
-                .mapToObj(
-                        i ->
-                                Instance.of("stock", "stock-" + i, "127.0.0.1", 1000 + i)
-                                        .withMetadata(Map.of("zone", i % 3 == 2 ? "b" : "a")))
+                .mapToObj(i -> Instance.of("stock", "stock-" + i, "127.0.0.1", 1000 + i)
+                        .withMetadata(Map.of("zone", i % 3 == 2 ? "b" : "a")))
                 .toList();
     }
 }

@@ -2,16 +2,13 @@ package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.Callers.SERVICE;
 import static io.gossipdiscovery.integration.Http.LIMIT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Instant;
+import org.junit.jupiter.api.Test;
 
 /** Each client and gateway tells the cluster page about a call that found no instance. */
 class CalledServiceTest {
@@ -31,10 +28,8 @@ class CalledServiceTest {
 
         await(name)
                 .atMost(LIMIT)
-                .untilAsserted(
-                        () ->
-                                assertThat(called.list(Instant.now()))
-                                        .map(it -> it.service() + " " + it.found())
-                                        .containsExactly(SERVICE + " NOWHERE"));
+                .untilAsserted(() -> assertThat(called.list(Instant.now()))
+                        .map(it -> it.service() + " " + it.found())
+                        .containsExactly(SERVICE + " NOWHERE"));
     }
 }

@@ -3,7 +3,10 @@ package io.gossipdiscovery.integration;
 import static io.gossipdiscovery.integration.Callers.SERVICE;
 
 import io.netty.resolver.DefaultAddressResolverGroup;
-
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslBundleRegistrar;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
@@ -30,14 +33,8 @@ import org.springframework.web.servlet.function.RequestPredicates;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
-
 import reactor.core.publisher.Mono;
 import reactor.netty.http.client.HttpClient;
-
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 
 /** The two applications of {@link Callers}. */
 final class CallerApplications {
@@ -79,8 +76,7 @@ final class CallerApplications {
         RestClient.Builder ofTheGateway() {
             return RestClient.builder()
                     .requestFactory(
-                            (uri, method) ->
-                                    libraries.get(uri.getQuery()).createRequest(uri, method));
+                            (uri, method) -> libraries.get(uri.getQuery()).createRequest(uri, method));
         }
 
         @Bean
@@ -107,17 +103,12 @@ final class CallerApplications {
 
         @Bean
         RouterFunction<ServerResponse> routes(AtomicInteger runs) {
-            Function<ServerRequest, ServerRequest> count =
-                    request -> {
-                        runs.incrementAndGet();
-                        return request;
-                    };
-            Function<ServerRequest, ServerRequest> modify =
-                    BeforeFilterFunctions.modifyRequestBody(
-                            String.class,
-                            String.class,
-                            null,
-                            (request, body) -> body.replace("0", "zero"));
+            Function<ServerRequest, ServerRequest> count = request -> {
+                runs.incrementAndGet();
+                return request;
+            };
+            Function<ServerRequest, ServerRequest> modify = BeforeFilterFunctions.modifyRequestBody(
+                    String.class, String.class, null, (request, body) -> body.replace("0", "zero"));
             return GatewayRouterFunctions.route(SERVICE)
                     .route(RequestPredicates.path("/http/**"), HandlerFunctions.http())
                     .before(count)
@@ -137,31 +128,14 @@ final class CallerApplications {
             RewriteFunction<String, String> modify =
                     (exchange, body) -> Mono.justOrEmpty(body).map(text -> text + "!");
             RouteLocatorBuilder.Builder routes = builder.routes();
-            Map.of(
-                            "/http",
-                            "lb://" + SERVICE,
-                            "/https",
-                            "lb:https://" + SERVICE,
-                            "/wss",
-                            "lb:wss://" + SERVICE)
-                    .forEach(
-                            (path, uri) -> {
-                                routes.route(
-                                        r -> r.path(path).filters(f -> f.filter(count)).uri(uri));
-                                routes.route(
-                                        r ->
-                                                r.path(path + "/modify")
-                                                        .filters(
-                                                                f ->
-                                                                        f.filter(count)
-                                                                                .modifyRequestBody(
-                                                                                        String
-                                                                                                .class,
-                                                                                        String
-                                                                                                .class,
-                                                                                        modify))
-                                                        .uri(uri));
-                            });
+            Map.of("/http", "lb://" + SERVICE, "/https", "lb:https://" + SERVICE, "/wss", "lb:wss://" + SERVICE)
+                    .forEach((path, uri) -> {
+                        routes.route(
+                                r -> r.path(path).filters(f -> f.filter(count)).uri(uri));
+                        routes.route(r -> r.path(path + "/modify")
+                                .filters(f -> f.filter(count).modifyRequestBody(String.class, String.class, modify))
+                                .uri(uri));
+                    });
             routes.route(r -> r.path("/retry").filters(f -> f.retry(2)).uri("lb://" + SERVICE));
             return routes.build();
         }

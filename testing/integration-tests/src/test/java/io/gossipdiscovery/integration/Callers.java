@@ -7,13 +7,19 @@ import feign.Client;
 import feign.Request;
 import feign.Response;
 import feign.hc5.ApacheHttp5Client;
-
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.integration.CallerApplications.Reactive;
 import io.gossipdiscovery.integration.CallerApplications.Servlet;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
 import org.springframework.boot.http.client.HttpComponentsHttpClientBuilder;
@@ -33,18 +39,8 @@ import org.springframework.http.client.reactive.ClientHttpConnector;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestTemplate;
 import org.springframework.web.reactive.function.client.WebClient;
-
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 
 /**
  * Every supported client and both gateways, in two applications with the same settings. All call
@@ -54,14 +50,13 @@ final class Callers implements AutoCloseable {
     static final String SERVICE = "store";
 
     /** Changes the request in place, so that a second run on the same request would show. */
-    private static final ClientHttpRequestInterceptor INTERCEPTOR =
-            (request, body, next) -> {
-                request.getHeaders().add("Accept", "text/x-added");
-                if (request.getAttributes().put("signed", true) == null) {
-                    request.getHeaders().add("X-Signature", "signed");
-                }
-                return next.execute(request, body);
-            };
+    private static final ClientHttpRequestInterceptor INTERCEPTOR = (request, body, next) -> {
+        request.getHeaders().add("Accept", "text/x-added");
+        if (request.getAttributes().put("signed", true) == null) {
+            request.getHeaders().add("X-Signature", "signed");
+        }
+        return next.execute(request, body);
+    };
 
     final Map<String, Caller> byName = new LinkedHashMap<>();
 
@@ -94,11 +89,8 @@ final class Callers implements AutoCloseable {
             application
                     .getBean(ApplicationRouting.class)
                     .balancer(SERVICE)
-                    .ifPresent(
-                            it ->
-                                    it.useOther(
-                                            List.of(),
-                                            application.getBean(GossipNode.class).catalog()));
+                    .ifPresent(it -> it.useOther(
+                            List.of(), application.getBean(GossipNode.class).catalog()));
         }
 
         /** Returns how often the two filters of a gateway have run since the last time. */
@@ -123,19 +115,12 @@ final class Callers implements AutoCloseable {
         String httpClient = "spring.cloud.gateway.server.webflux.httpclient.";
         all.add(httpClient + "connect-timeout=" + connectTimeout.toMillis());
         all.add(httpClient + "response-timeout=" + readTimeout);
-        reactive =
-                reactiveCluster.start(
-                        WebApplicationType.REACTIVE,
-                        "reactive",
-                        Reactive.class,
-                        all.toArray(String[]::new));
+        reactive = reactiveCluster.start(
+                WebApplicationType.REACTIVE, "reactive", Reactive.class, all.toArray(String[]::new));
         addBlockingClients();
         addWebClients();
         addFeign("default", ClientSettings.defaultFeignClient());
-        addFeign(
-                "Apache",
-                new ApacheHttp5Client(
-                        new HttpComponentsHttpClientBuilder().build(ClientSettings.APACHE)));
+        addFeign("Apache", new ApacheHttp5Client(new HttpComponentsHttpClientBuilder().build(ClientSettings.APACHE)));
         addGateway("WebFlux gateway", reactive, "", "item=1");
         addGateway("WebFlux gateway that modifies the body", reactive, "/modify", "item=1");
     }
@@ -160,28 +145,19 @@ final class Callers implements AutoCloseable {
         libraries.put("Jetty", ClientHttpRequestFactoryBuilder.jetty());
         libraries.put(
                 "Reactor",
-                ClientHttpRequestFactoryBuilder.reactor()
-                        .withHttpClientCustomizer(CallerApplications::withHostsFile));
-        libraries.forEach(
-                (name, builder) -> {
-                    ClientHttpRequestFactory library =
-                            builder.build(
-                                    ClientSettings.BLOCKING.withTimeouts(
-                                            connectTimeout, readTimeout));
-                    RestClient.Builder client =
-                            servlet.getBean("balanced", RestClient.Builder.class);
-                    addRestClient("RestClient on " + name, client.clone().requestFactory(library));
-                    addMvcGateway("on " + name, "", library);
-                });
-        ClientHttpRequestFactory jdk =
-                ClientHttpRequestFactoryBuilder.jdk()
-                        .build(ClientSettings.BLOCKING.withTimeouts(connectTimeout, readTimeout));
+                ClientHttpRequestFactoryBuilder.reactor().withHttpClientCustomizer(CallerApplications::withHostsFile));
+        libraries.forEach((name, builder) -> {
+            ClientHttpRequestFactory library =
+                    builder.build(ClientSettings.BLOCKING.withTimeouts(connectTimeout, readTimeout));
+            RestClient.Builder client = servlet.getBean("balanced", RestClient.Builder.class);
+            addRestClient("RestClient on " + name, client.clone().requestFactory(library));
+            addMvcGateway("on " + name, "", library);
+        });
+        ClientHttpRequestFactory jdk = ClientHttpRequestFactoryBuilder.jdk()
+                .build(ClientSettings.BLOCKING.withTimeouts(connectTimeout, readTimeout));
         addRestClient("RestTemplate", restTemplate(jdk));
         addMvcGateway("that modifies the body", "/modify", jdk);
-        addMvcGateway(
-                "with an interceptor",
-                "",
-                new InterceptingClientHttpRequestFactory(jdk, List.of(INTERCEPTOR)));
+        addMvcGateway("with an interceptor", "", new InterceptingClientHttpRequestFactory(jdk, List.of(INTERCEPTOR)));
     }
 
     /** Returns a client with the interceptors that Spring Cloud has given to the template. */
@@ -211,18 +187,20 @@ final class Callers implements AutoCloseable {
     }
 
     private void addWebClient(String name, ClientHttpConnector library) {
-        WebClient client =
-                servlet.getBean(WebClient.Builder.class).clone().clientConnector(library).build();
-        Send send =
-                (scheme, method, body) -> {
-                    WebClient.RequestBodySpec request =
-                            client.method(HttpMethod.valueOf(method)).uri(url(scheme));
-                    if (!body.isEmpty()) { // a stream, which can be read once
-                        request.body(Flux.fromStream(Stream.of(body)), String.class);
-                    }
-                    return request.exchangeToMono(answer -> Mono.just(answer.statusCode().value()))
-                            .block(LIMIT);
-                };
+        WebClient client = servlet.getBean(WebClient.Builder.class)
+                .clone()
+                .clientConnector(library)
+                .build();
+        Send send = (scheme, method, body) -> {
+            WebClient.RequestBodySpec request =
+                    client.method(HttpMethod.valueOf(method)).uri(url(scheme));
+            if (!body.isEmpty()) { // a stream, which can be read once
+                request.body(Flux.fromStream(Stream.of(body)), String.class);
+            }
+            return request.exchangeToMono(
+                            answer -> Mono.just(answer.statusCode().value()))
+                    .block(LIMIT);
+        };
         byName.put("WebClient on " + name, new Caller(servlet, send));
     }
 
@@ -232,42 +210,31 @@ final class Callers implements AutoCloseable {
         LoadBalancerClientFactory factory = servlet.getBean(LoadBalancerClientFactory.class);
         // Spring Cloud OpenFeign chooses its client by this setting.
         boolean hasRetry =
-                servlet.getEnvironment()
-                        .getRequiredProperty(
-                                "spring.cloud.loadbalancer.retry.enabled", Boolean.class);
-        LoadBalancedRetryFactory retry =
-                hasRetry ? servlet.getBean(LoadBalancedRetryFactory.class) : null;
-        List<LoadBalancerFeignRequestTransformer> transformers =
-                servlet.getBeanProvider(LoadBalancerFeignRequestTransformer.class)
-                        .orderedStream()
-                        .toList();
-        Client balanced =
-                retry == null
-                        ? new FeignBlockingLoadBalancerClient(
-                                library, balancer, factory, transformers)
-                        : new RetryableFeignBlockingLoadBalancerClient(
-                                library, balancer, retry, factory, transformers);
+                servlet.getEnvironment().getRequiredProperty("spring.cloud.loadbalancer.retry.enabled", Boolean.class);
+        LoadBalancedRetryFactory retry = hasRetry ? servlet.getBean(LoadBalancedRetryFactory.class) : null;
+        List<LoadBalancerFeignRequestTransformer> transformers = servlet.getBeanProvider(
+                        LoadBalancerFeignRequestTransformer.class)
+                .orderedStream()
+                .toList();
+        Client balanced = retry == null
+                ? new FeignBlockingLoadBalancerClient(library, balancer, factory, transformers)
+                : new RetryableFeignBlockingLoadBalancerClient(library, balancer, retry, factory, transformers);
         for (Capability capability : servlet.getBeansOfType(Capability.class).values()) {
             balanced = capability.enrich(balanced);
         }
         Client client = balanced;
-        Send send =
-                (scheme, method, body) -> {
-                    Request request =
-                            Request.create(
-                                    Request.HttpMethod.valueOf(method),
-                                    url(scheme),
-                                    Map.of("Content-Type", List.of("text/plain")),
-                                    body.isEmpty() ? null : body.getBytes(StandardCharsets.UTF_8),
-                                    StandardCharsets.UTF_8,
-                                    null);
-                    try (Response response =
-                            client.execute(
-                                    request,
-                                    new Request.Options(connectTimeout, readTimeout, true))) {
-                        return response.status();
-                    }
-                };
+        Send send = (scheme, method, body) -> {
+            Request request = Request.create(
+                    Request.HttpMethod.valueOf(method),
+                    url(scheme),
+                    Map.of("Content-Type", List.of("text/plain")),
+                    body.isEmpty() ? null : body.getBytes(StandardCharsets.UTF_8),
+                    StandardCharsets.UTF_8,
+                    null);
+            try (Response response = client.execute(request, new Request.Options(connectTimeout, readTimeout, true))) {
+                return response.status();
+            }
+        };
         byName.put("Feign on " + name, new Caller(servlet, send));
     }
 
@@ -278,17 +245,15 @@ final class Callers implements AutoCloseable {
         addGateway("WebMVC gateway " + name, servlet, path, query);
     }
 
-    private void addGateway(
-            String name, ConfigurableApplicationContext gateway, String path, String query) {
+    private void addGateway(String name, ConfigurableApplicationContext gateway, String path, String query) {
         String port = Applications.port(gateway);
-        Send send =
-                (scheme, method, body) ->
-                        Http.send(port, "/" + scheme + path + "?" + query, method, body);
+        Send send = (scheme, method, body) -> Http.send(port, "/" + scheme + path + "?" + query, method, body);
         byName.put(name, new Caller(gateway, send));
     }
 
     private static int exchange(RestClient client, String url, String method, String body) {
-        RestClient.RequestBodySpec request = client.method(HttpMethod.valueOf(method)).uri(url);
+        RestClient.RequestBodySpec request =
+                client.method(HttpMethod.valueOf(method)).uri(url);
         if (!body.isEmpty()) {
             request.body(body);
         }

@@ -1,16 +1,14 @@
 package io.gossipdiscovery.integration;
 
-import org.springframework.boot.ssl.SslBundle;
-import org.springframework.boot.ssl.SslBundleKey;
-import org.springframework.boot.ssl.SslStoreBundle;
-
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.List;
-
 import javax.net.ssl.SSLContext;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundleKey;
+import org.springframework.boot.ssl.SslStoreBundle;
 
 /**
  * Self-signed certificates for servers at 127.0.0.1. The JDK's keytool makes them. They use
@@ -33,11 +31,9 @@ enum Certificate {
         try {
             Path folder = Files.createTempDirectory("certificate");
             File file = folder.resolve("store.p12").toFile();
-            ProcessBuilder keytool =
-                    new ProcessBuilder(System.getProperty("java.home") + "/bin/keytool");
-            String options =
-                    "-genkeypair -keyalg Ed25519 -alias key -dname CN=%s -ext san=%s -storepass %s"
-                            .formatted(name(), name, PASSWORD);
+            ProcessBuilder keytool = new ProcessBuilder(System.getProperty("java.home") + "/bin/keytool");
+            String options = "-genkeypair -keyalg Ed25519 -alias key -dname CN=%s -ext san=%s -storepass %s"
+                    .formatted(name(), name, PASSWORD);
             keytool.command().addAll(List.of(options.split(" ")));
             keytool.command().addAll(List.of("-keystore", file.getPath()));
             keytool.start().waitFor();
@@ -47,9 +43,8 @@ enum Certificate {
         } catch (Exception e) {
             throw new IllegalStateException("Cannot make a certificate", e);
         }
-        server =
-                SslBundle.of(SslStoreBundle.of(store, PASSWORD, null), SslBundleKey.of(PASSWORD))
-                        .createSslContext();
+        server = SslBundle.of(SslStoreBundle.of(store, PASSWORD, null), SslBundleKey.of(PASSWORD))
+                .createSslContext();
     }
 
     SSLContext server() {

@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,10 +37,6 @@ import org.springframework.web.reactive.function.client.WebClient;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.ServerResponse;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-
 /**
  * Applies the settings of the checklist in deploy.md, and calls a server that never answers.
  * Without a timeout, a call would outlast the limit of its test.
@@ -59,10 +57,8 @@ class ChecklistTest {
     void copySettings(@TempDir Path folder) throws IOException {
         String guide = Files.readString(Path.of("../../docs/guide/deploy.md"));
         String yaml = guide.split("## Timeouts")[1].split("```(yaml)?")[1];
-        settings =
-                Files.writeString(
-                        folder.resolve("checklist.yaml"),
-                        yaml.replace("5s", "1s").replace("5000", "1000"));
+        settings = Files.writeString(
+                folder.resolve("checklist.yaml"), yaml.replace("5s", "1s").replace("5000", "1000"));
     }
 
     @AfterEach
@@ -78,8 +74,11 @@ class ChecklistTest {
         WebClient reactive = context.getBean(WebClient.Builder.class).build();
 
         assertTimesOut(() -> blocking.get().uri("http://store/").retrieve().toBodilessEntity());
-        assertTimesOut(
-                () -> reactive.get().uri("http://store/").retrieve().toBodilessEntity().block());
+        assertTimesOut(() -> reactive.get()
+                .uri("http://store/")
+                .retrieve()
+                .toBodilessEntity()
+                .block());
         assertTimesOut(context.getBean(Store.class)::get);
     }
 
@@ -98,19 +97,18 @@ class ChecklistTest {
     }
 
     private void start(WebApplicationType type, Class<?> application) throws Exception {
-        context =
-                applications.start(
-                        type,
-                        "shop",
-                        application,
-                        "spring.config.import=file:" + settings,
-                        "spring.cloud.gateway.server.webflux.enabled="
-                                + (type == WebApplicationType.REACTIVE),
-                        "logging.level.root=off");
+        context = applications.start(
+                type,
+                "shop",
+                application,
+                "spring.config.import=file:" + settings,
+                "spring.cloud.gateway.server.webflux.enabled=" + (type == WebApplicationType.REACTIVE),
+                "logging.level.root=off");
         GossipNode node = context.getBean(GossipNode.class);
         node.discovery().register(Instance.of("store", "store-1", "127.0.0.1", frozen.port()));
         await().until(() -> !node.catalog().all("store").isEmpty());
-        assertThat(Http.get(Applications.port(context), "/actuator/health/readiness").statusCode())
+        assertThat(Http.get(Applications.port(context), "/actuator/health/readiness")
+                        .statusCode())
                 .isEqualTo(200);
     }
 
@@ -122,8 +120,7 @@ class ChecklistTest {
 
     private void assertGatewayTimesOut() throws Exception {
         frozen.arrivals.clear();
-        assertThat(Http.get(Applications.port(context), "/store").statusCode())
-                .isGreaterThanOrEqualTo(500);
+        assertThat(Http.get(Applications.port(context), "/store").statusCode()).isGreaterThanOrEqualTo(500);
         assertThat(frozen.arrivals).isNotEmpty();
     }
 
@@ -170,7 +167,9 @@ class ChecklistTest {
     static class Reactive {
         @Bean
         RouteLocator routes(RouteLocatorBuilder routes) {
-            return routes.routes().route(it -> it.path("/store").uri("lb://store")).build();
+            return routes.routes()
+                    .route(it -> it.path("/store").uri("lb://store"))
+                    .build();
         }
     }
 }

@@ -4,7 +4,6 @@ import static io.gossipdiscovery.integration.Http.LIMIT;
 
 import feign.Client;
 import feign.DefaultClient;
-
 import org.springframework.boot.http.client.HttpClientSettings;
 
 /** What {@link Callers} needs from Spring Boot 4. The module boot3-tests has this class again. */

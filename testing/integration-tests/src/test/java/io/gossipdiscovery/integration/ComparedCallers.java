@@ -5,7 +5,8 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.util.ArrayList;
+import java.util.List;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
@@ -15,9 +16,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.WebClient;
 
-import java.util.ArrayList;
-import java.util.List;
-
 /**
  * Starts the same calling application with our starter, or as plain Spring Cloud with a fixed list.
  */
@@ -26,40 +24,23 @@ final class ComparedCallers {
 
     /** Starts an application that knows these instances of one service. */
     static ConfigurableApplicationContext start(
-            Applications applications,
-            List<Instance> instances,
-            boolean isOurs,
-            String... properties) {
+            Applications applications, List<Instance> instances, boolean isOurs, String... properties) {
         List<String> all = new ArrayList<>(List.of(properties));
         all.add("gossip.discovery.enabled=" + isOurs);
         all.add("logging.level.root=off");
         for (int i = 0; i < instances.size() && !isOurs; i++) {
             Instance it = instances.get(i);
-            String prefix =
-                    "spring.cloud.discovery.client.simple.instances.%s[%d]."
-                            .formatted(it.service(), i);
+            String prefix = "spring.cloud.discovery.client.simple.instances.%s[%d].".formatted(it.service(), i);
             all.add(prefix + "uri=http://" + it.host() + ":" + it.port());
-            it.metadata()
-                    .forEach((key, value) -> all.add(prefix + "metadata." + key + "=" + value));
+            it.metadata().forEach((key, value) -> all.add(prefix + "metadata." + key + "=" + value));
         }
         ConfigurableApplicationContext caller =
-                applications.start(
-                        WebApplicationType.NONE,
-                        "caller",
-                        Application.class,
-                        all.toArray(String[]::new));
+                applications.start(WebApplicationType.NONE, "caller", Application.class, all.toArray(String[]::new));
         if (isOurs) {
             GossipNode node = caller.getBean(GossipNode.class);
-            instances.forEach(
-                    it ->
-                            node.discovery()
-                                    .externalInstances()
-                                    .register(it, ExternalState.ELSEWHERE));
+            instances.forEach(it -> node.discovery().externalInstances().register(it, ExternalState.ELSEWHERE));
             await().atMost(Http.LIMIT)
-                    .until(
-                            () ->
-                                    node.catalog().all(instances.get(0).service()).size()
-                                            == instances.size());
+                    .until(() -> node.catalog().all(instances.get(0).service()).size() == instances.size());
         }
         return caller;
     }

@@ -5,20 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.DocumentContext;
 import com.jayway.jsonpath.JsonPath;
-
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.spring.node.GossipNode;
-
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +20,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Spring Boot Devtools restarts an application within its process. Another node watches. */
 @Tag("slow")
@@ -81,8 +78,8 @@ class DevtoolsTest {
         assertThat(left).hasSize(RESTARTS);
         CatalogEntry last = previous;
         await().atMost(LIMIT)
-                .untilAsserted(
-                        () -> assertThat(state(last).<List<String>>read("$.leaked")).isEmpty());
+                .untilAsserted(() ->
+                        assertThat(state(last).<List<String>>read("$.leaked")).isEmpty());
         await().atMost(LIMIT).until(() -> isSecondStartFreed(state(last)));
     }
 
@@ -99,10 +96,9 @@ class DevtoolsTest {
     private CatalogEntry awaitInstanceAfter(@Nullable NodeId previous) {
         return await().atMost(LIMIT)
                 .until(
-                        () ->
-                                watcher.discovery().select("shop").entries().stream()
-                                        .filter(shop -> !shop.node().equals(previous))
-                                        .toList(),
+                        () -> watcher.discovery().select("shop").entries().stream()
+                                .filter(shop -> !shop.node().equals(previous))
+                                .toList(),
                         shops -> !shops.isEmpty())
                 .get(0);
     }
@@ -114,8 +110,7 @@ class DevtoolsTest {
         return state.read("$.freed[1]");
     }
 
-    private static DocumentContext state(CatalogEntry shop)
-            throws IOException, InterruptedException {
+    private static DocumentContext state(CatalogEntry shop) throws IOException, InterruptedException {
         return JsonPath.parse(Http.get(port(shop), "/state").body());
     }
 

@@ -1,8 +1,7 @@
 package io.gossipdiscovery.integration;
 
-import org.junit.jupiter.api.Tag;
-
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** Tries every combination of client, fault, method and body. */
 @Tag("release")

@@ -2,7 +2,6 @@ package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.Callers.SERVICE;
 import static io.gossipdiscovery.integration.Http.LIMIT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,7 +12,15 @@ import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -26,18 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.reactive.function.client.WebClient;
-
 import reactor.core.Disposable;
-
-import java.io.IOException;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Each client and gateway calls a service that also runs in the sites us and ap, in that order. */
 @TestInstance(Lifecycle.PER_CLASS)
@@ -83,16 +79,16 @@ class FailoverByCallsTest {
         Caller caller = register(client, false);
         us.answerWith("502 Bad Gateway");
 
-        long failed =
-                IntStream.range(0, CALLS).filter(i -> !caller.succeeds("http", "POST", "")).count();
+        long failed = IntStream.range(0, CALLS)
+                .filter(i -> !caller.succeeds("http", "POST", ""))
+                .count();
 
         // One more call may be a trial of the failing site.
         assertThat(failed).isBetween(1L, FAULTS + 1L);
         assertThat(us.arrivals.size() + ap.arrivals.size())
                 .as("no request is repeated")
                 .isEqualTo(CALLS);
-        assertThat(ap.arrivals)
-                .allMatch(it -> it.headers().contains("gossip-failover: " + SERVICE));
+        assertThat(ap.arrivals).allMatch(it -> it.headers().contains("gossip-failover: " + SERVICE));
     }
 
     @ParameterizedTest
@@ -117,8 +113,11 @@ class FailoverByCallsTest {
         here.neverAnswer();
 
         for (int i = 1; i <= FAULTS; i++) {
-            Disposable call =
-                    client.get().uri("http://" + SERVICE).retrieve().toBodilessEntity().subscribe();
+            Disposable call = client.get()
+                    .uri("http://" + SERVICE)
+                    .retrieve()
+                    .toBodilessEntity()
+                    .subscribe();
             int arrived = i;
             until(() -> here.arrivals.size() == arrived);
             call.dispose();
@@ -126,29 +125,23 @@ class FailoverByCallsTest {
 
         assertThat(statistics(application, here).running()).isZero();
         assertThat(statistics(application, here).failures()).isEqualTo(FAULTS);
-        assertThat(
-                        application
-                                .getBean(ApplicationRouting.class)
-                                .select(
-                                        application.getBean(GossipNode.class).catalog(),
-                                        SERVICE,
-                                        System.nanoTime())
-                                .failover())
+        assertThat(application
+                        .getBean(ApplicationRouting.class)
+                        .select(application.getBean(GossipNode.class).catalog(), SERVICE, System.nanoTime())
+                        .failover())
                 .hasValueSatisfying(it -> assertThat(it.shares()).containsOnlyKeys("us"));
     }
 
     @Test
     void clientsThatHangUpOnTheGatewayCauseNoFailover() throws IOException {
-        ConfigurableApplicationContext gateway = register("WebFlux gateway", true).application();
+        ConfigurableApplicationContext gateway =
+                register("WebFlux gateway", true).application();
         here.neverAnswer();
 
         for (int i = 1; i <= CALLS; i++) {
-            try (Socket client =
-                    new Socket("127.0.0.1", Integer.parseInt(Applications.port(gateway)))) {
+            try (Socket client = new Socket("127.0.0.1", Integer.parseInt(Applications.port(gateway)))) {
                 client.getOutputStream()
-                        .write(
-                                "GET /http HTTP/1.1\r\nHost: gateway\r\n\r\n"
-                                        .getBytes(StandardCharsets.US_ASCII));
+                        .write("GET /http HTTP/1.1\r\nHost: gateway\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
                 int arrived = i;
                 until(() -> here.arrivals.size() + us.arrivals.size() == arrived);
             }
@@ -169,8 +162,7 @@ class FailoverByCallsTest {
         assertThat(caller.succeeds("http", "POST", "well-formed")).isTrue();
         int port = Integer.parseInt(Applications.port(caller.application()));
         String request =
-                "POST /http HTTP/1.1\r\nHost: gateway\r\nTransfer-Encoding: chunked\r\n\r\n"
-                        + "2\r\nhi\r\nzz\r\n";
+                "POST /http HTTP/1.1\r\nHost: gateway\r\nTransfer-Encoding: chunked\r\n\r\n" + "2\r\nhi\r\nzz\r\n";
 
         for (int i = 0; i < CALLS; i++) {
             try (Socket client = new Socket("127.0.0.1", port)) {
@@ -187,8 +179,7 @@ class FailoverByCallsTest {
         return clients().filter(it -> it.contains("gateway") && !it.contains("WebFlux"));
     }
 
-    private static CallStatistics statistics(
-            ConfigurableApplicationContext caller, Backend backend) {
+    private static CallStatistics statistics(ConfigurableApplicationContext caller, Backend backend) {
         return caller.getBean(ApplicationRouting.class)
                 .balancer(SERVICE)
                 .orElseThrow()
@@ -205,12 +196,10 @@ class FailoverByCallsTest {
         node.replace(List.of(instance("here", here).key()), local);
         Sites.importIngress(node, "us", 0, instance("ingress", us));
         Sites.importIngress(node, "ap", 1, instance("ingress", ap));
-        until(
-                () ->
-                        node.catalog().all(SERVICE).stream()
-                                .map(it -> it.instance())
-                                .toList()
-                                .equals(local));
+        until(() -> node.catalog().all(SERVICE).stream()
+                .map(it -> it.instance())
+                .toList()
+                .equals(local));
         return caller;
     }
 

@@ -10,13 +10,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each client and both gateways reach another site before the catalog knows of a failure. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -49,15 +47,7 @@ class FailoverTest {
         try (Backend near = Backend.plain();
                 Backend far = Backend.plain()) {
             node.externalInstances()
-                    .announce(
-                            new SiteLink(
-                                    "eu",
-                                    "us",
-                                    0,
-                                    SiteLink.State.LINKED,
-                                    Instant.EPOCH,
-                                    Duration.ZERO,
-                                    ""));
+                    .announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, ""));
             node.externalInstances()
                     .register(
                             Instance.of(Callers.SERVICE, "far", "127.0.0.1", far.port())
@@ -88,16 +78,15 @@ class FailoverTest {
     private static List<Boolean> callUntilEjected(Callers.Caller caller, String method, int port) {
         ApplicationRouting routing = caller.application().getBean(ApplicationRouting.class);
         List<Boolean> results = new ArrayList<>();
-        until(
-                () -> {
-                    results.add(caller.succeeds("http", method, method.equals("GET") ? "" : "pay"));
-                    return routing.balancer(Callers.SERVICE)
-                            .orElseThrow()
-                            .balancer()
-                            .snapshot(System.nanoTime())
-                            .ejections()
-                            .containsKey(new Target("127.0.0.1", port));
-                });
+        until(() -> {
+            results.add(caller.succeeds("http", method, method.equals("GET") ? "" : "pay"));
+            return routing.balancer(Callers.SERVICE)
+                    .orElseThrow()
+                    .balancer()
+                    .snapshot(System.nanoTime())
+                    .ejections()
+                    .containsKey(new Target("127.0.0.1", port));
+        });
         return results;
     }
 
@@ -111,8 +100,7 @@ class FailoverTest {
 
     /** Holds the local instance. Each is a new process, so an earlier ejection does not count. */
     private void use(GossipDiscovery node, int port) {
-        Instance near =
-                Instance.of(Callers.SERVICE, "near", "127.0.0.1", port).withVersion("" + round++);
+        Instance near = Instance.of(Callers.SERVICE, "near", "127.0.0.1", port).withVersion("" + round++);
         node.externalInstances().register(near, ExternalState.ELSEWHERE);
         await().atMost(Duration.ofSeconds(30))
                 .pollInterval(Duration.ofMillis(5))

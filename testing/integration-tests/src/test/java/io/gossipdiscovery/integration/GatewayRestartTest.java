@@ -1,15 +1,8 @@
 package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.Http.LIMIT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-
-import org.junit.jupiter.api.Test;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Configuration;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -20,6 +13,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
 
 /**
  * All instances behind a gateway restart, one after another. The next one stops as soon as the last
@@ -63,18 +61,16 @@ class GatewayRestartTest {
     }
 
     private String startGateway() {
-        return Applications.port(
-                applications.start(
-                        WebApplicationType.REACTIVE,
-                        "gateway",
-                        Gateway.class,
-                        "spring.cloud.gateway.server.webflux.enabled=true",
-                        "spring.cloud.gateway.server.webflux.discovery.locator.enabled=true"));
+        return Applications.port(applications.start(
+                WebApplicationType.REACTIVE,
+                "gateway",
+                Gateway.class,
+                "spring.cloud.gateway.server.webflux.enabled=true",
+                "spring.cloud.gateway.server.webflux.discovery.locator.enabled=true"));
     }
 
     private ConfigurableApplicationContext start(String service) {
-        return applications.start(
-                service, ShopApplication.class, "gossip.discovery.shutdown.drain=2s");
+        return applications.start(service, ShopApplication.class, "gossip.discovery.shutdown.drain=2s");
     }
 
     /** Calls the services in turn, without pause, and returns the failures. */
@@ -93,8 +89,7 @@ class GatewayRestartTest {
         return failures;
     }
 
-    private static int call(String gateway, String service)
-            throws IOException, InterruptedException {
+    private static int call(String gateway, String service) throws IOException, InterruptedException {
         return Http.get(gateway, "/" + service + "/port").statusCode();
     }
 

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.Http.LIMIT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,7 +10,18 @@ import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
-
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -27,34 +37,19 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpStatus;
-
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-
-import java.io.IOException;
-import java.net.Socket;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.WebSocket;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 
 /** What the load balancer learns from the WebFlux gateway, and what a retry leaves behind. */
 @TestInstance(Lifecycle.PER_CLASS)
 class GatewaySignalsTest {
     private final Applications applications = new Applications();
-    private final ConfigurableApplicationContext gateway =
-            applications.start(
-                    WebApplicationType.REACTIVE,
-                    "gateway",
-                    Gateway.class,
-                    "spring.cloud.gateway.server.webflux.enabled=true",
-                    "logging.level.root=off");
+    private final ConfigurableApplicationContext gateway = applications.start(
+            WebApplicationType.REACTIVE,
+            "gateway",
+            Gateway.class,
+            "spring.cloud.gateway.server.webflux.enabled=true",
+            "logging.level.root=off");
     private final List<Backend> backends = new ArrayList<>();
 
     @AfterAll
@@ -80,8 +75,10 @@ class GatewaySignalsTest {
                     .join();
         }
 
-        var balancer =
-                gateway.getBean(ApplicationRouting.class).balancer("chat").orElseThrow().balancer();
+        var balancer = gateway.getBean(ApplicationRouting.class)
+                .balancer("chat")
+                .orElseThrow()
+                .balancer();
         await().atMost(LIMIT)
                 .until(
                         () -> balancer.snapshot(System.nanoTime()).ejections(),
@@ -94,7 +91,8 @@ class GatewaySignalsTest {
         Observations observations = gateway.getBean(Observations.class);
 
         for (int i = 0; i < 2; i++) {
-            assertThat(Http.get(Applications.port(gateway), "/traced").statusCode()).isEqualTo(200);
+            assertThat(Http.get(Applications.port(gateway), "/traced").statusCode())
+                    .isEqualTo(200);
         }
 
         assertThat(observations.open)
@@ -128,10 +126,8 @@ class GatewaySignalsTest {
                 Instance.of("uploads", "ingress", "127.0.0.1", far.port()));
 
         for (int i = 0; i < 10; i++) {
-            try (Socket client =
-                    new Socket("127.0.0.1", Integer.parseInt(Applications.port(gateway)))) {
-                String start =
-                        "POST /uploads HTTP/1.1\r\nHost: gateway\r\nContent-Length: 2000\r\n\r\nab";
+            try (Socket client = new Socket("127.0.0.1", Integer.parseInt(Applications.port(gateway)))) {
+                String start = "POST /uploads HTTP/1.1\r\nHost: gateway\r\nContent-Length: 2000\r\n\r\nab";
                 client.getOutputStream().write(start.getBytes(StandardCharsets.US_ASCII));
                 assertThat(client.getInputStream().readNBytes(12))
                         .asString(StandardCharsets.US_ASCII)
@@ -140,10 +136,9 @@ class GatewaySignalsTest {
         }
 
         GossipNode node = gateway.getBean(GossipNode.class);
-        assertThat(
-                        gateway.getBean(ApplicationRouting.class)
-                                .select(node.catalog(), "uploads", System.nanoTime())
-                                .failover())
+        assertThat(gateway.getBean(ApplicationRouting.class)
+                        .select(node.catalog(), "uploads", System.nanoTime())
+                        .failover())
                 .isEmpty();
     }
 
@@ -155,12 +150,7 @@ class GatewaySignalsTest {
     private void register(String service, int... ports) {
         GossipNode node = gateway.getBean(GossipNode.class);
         IntStream.of(ports)
-                .forEach(
-                        port ->
-                                node.discovery()
-                                        .register(
-                                                Instance.of(
-                                                        service, "at-" + port, "127.0.0.1", port)));
+                .forEach(port -> node.discovery().register(Instance.of(service, "at-" + port, "127.0.0.1", port)));
         await().atMost(LIMIT).until(() -> node.catalog().all(service).size() == ports.length);
     }
 
@@ -198,41 +188,18 @@ class GatewaySignalsTest {
 
         @Bean
         RouteLocator routes(RouteLocatorBuilder builder, LoadBalancerClientFactory balancers) {
-            Mono<Void> twoOtherRequests =
-                    Flux.range(0, 2)
-                            .concatMap(
-                                    i ->
-                                            balancers
-                                                    .getInstance("retried")
-                                                    .choose(new DefaultRequest<>()))
-                            .then();
+            Mono<Void> twoOtherRequests = Flux.range(0, 2)
+                    .concatMap(i -> balancers.getInstance("retried").choose(new DefaultRequest<>()))
+                    .then();
             return builder.routes()
                     .route(r -> r.path("/chat").uri("lb:ws://chat"))
-                    .route(
-                            r ->
-                                    r.path("/uploads")
-                                            .metadata("response-timeout", 200)
-                                            .uri("lb://uploads"))
+                    .route(r ->
+                            r.path("/uploads").metadata("response-timeout", 200).uri("lb://uploads"))
                     .route(r -> r.path("/traced").uri("lb://traced"))
-                    .route(
-                            r ->
-                                    r.path("/retried")
-                                            .filters(
-                                                    f ->
-                                                            f.retry(
-                                                                            it ->
-                                                                                    it.setRetries(2)
-                                                                                            .setStatuses(
-                                                                                                    HttpStatus
-                                                                                                            .NOT_FOUND))
-                                                                    .filter(
-                                                                            (exchange, chain) ->
-                                                                                    twoOtherRequests
-                                                                                            .then(
-                                                                                                    chain
-                                                                                                            .filter(
-                                                                                                                    exchange))))
-                                            .uri("lb://retried"))
+                    .route(r -> r.path("/retried")
+                            .filters(f -> f.retry(it -> it.setRetries(2).setStatuses(HttpStatus.NOT_FOUND))
+                                    .filter((exchange, chain) -> twoOtherRequests.then(chain.filter(exchange))))
+                            .uri("lb://retried"))
                     .build();
         }
     }

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.Http.LIMIT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,7 +10,14 @@ import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -35,15 +41,6 @@ import org.springframework.web.servlet.function.RequestPredicates;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.ServerResponse;
 
-import java.io.IOException;
-import java.net.http.HttpResponse;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
-
 /** Spring Cloud Gateway creates a route for each service that the discovery client finds. */
 @TestInstance(Lifecycle.PER_CLASS)
 class GatewayTest {
@@ -56,28 +53,27 @@ class GatewayTest {
 
     @BeforeAll
     void start() {
-        gateway =
-                applications.start(
-                        WebApplicationType.REACTIVE,
-                        "gateway",
-                        Gateway.class,
-                        EJECT_FOR_LONG,
-                        "spring.cloud.gateway.server.webflux.enabled=true",
-                        "spring.cloud.gateway.server.webflux.discovery.locator.enabled=true",
-                        ROUTES + "[0].id=with-filter",
-                        ROUTES + "[0].uri=lb://hidden",
-                        ROUTES + "[0].predicates[0]=Path=/hidden/api/**",
-                        ROUTES + "[0].predicates[1]=Method=GET",
-                        ROUTES + "[1].id=in-front",
-                        ROUTES + "[1].uri=lb://first",
-                        ROUTES + "[1].predicates[0]=Path=/first/**",
-                        ROUTES + "[1].order=-1",
-                        ROUTES + "[3].id=guard",
-                        ROUTES + "[3].uri=no://op",
-                        ROUTES + "[3].predicates[0]=Path=/*/secret/**",
-                        ROUTES + "[2].id=similar",
-                        ROUTES + "[2].uri=lb://first",
-                        ROUTES + "[2].predicates[0]=Path=/firstly/**");
+        gateway = applications.start(
+                WebApplicationType.REACTIVE,
+                "gateway",
+                Gateway.class,
+                EJECT_FOR_LONG,
+                "spring.cloud.gateway.server.webflux.enabled=true",
+                "spring.cloud.gateway.server.webflux.discovery.locator.enabled=true",
+                ROUTES + "[0].id=with-filter",
+                ROUTES + "[0].uri=lb://hidden",
+                ROUTES + "[0].predicates[0]=Path=/hidden/api/**",
+                ROUTES + "[0].predicates[1]=Method=GET",
+                ROUTES + "[1].id=in-front",
+                ROUTES + "[1].uri=lb://first",
+                ROUTES + "[1].predicates[0]=Path=/first/**",
+                ROUTES + "[1].order=-1",
+                ROUTES + "[3].id=guard",
+                ROUTES + "[3].uri=no://op",
+                ROUTES + "[3].predicates[0]=Path=/*/secret/**",
+                ROUTES + "[2].id=similar",
+                ROUTES + "[2].uri=lb://first",
+                ROUTES + "[2].predicates[0]=Path=/firstly/**");
     }
 
     @AfterAll
@@ -102,20 +98,14 @@ class GatewayTest {
         for (String service : List.of("hidden", "first", "last")) {
             node.register(Instance.of(service, service, "127.0.0.1", 1));
             await().atMost(LIMIT)
-                    .until(
-                            () ->
-                                    gateway.getBean(RouteLocator.class)
-                                            .getRoutes()
-                                            .any(it -> it.getId().endsWith("_" + service))
-                                            .block());
+                    .until(() -> gateway.getBean(RouteLocator.class)
+                            .getRoutes()
+                            .any(it -> it.getId().endsWith("_" + service))
+                            .block());
         }
 
         await().atMost(LIMIT)
-                .until(
-                        () ->
-                                output.getAll()
-                                        .contains(
-                                                "The route with-filter misses requests for /hidden/api/**"));
+                .until(() -> output.getAll().contains("The route with-filter misses requests for /hidden/api/**"));
         assertThat(output)
                 .containsOnlyOnce("The route with-filter")
                 .containsOnlyOnce("The route guard misses requests for /*/secret/**")
@@ -128,26 +118,15 @@ class GatewayTest {
         try (Backend far = Backend.plain()) {
             ExternalInstances link =
                     gateway.getBean(GossipNode.class).discovery().externalInstances();
-            link.announce(
-                    new SiteLink(
-                            "eu",
-                            "us",
-                            0,
-                            SiteLink.State.LINKED,
-                            Instant.EPOCH,
-                            Duration.ZERO,
-                            ""));
-            Instance ledger =
-                    Instance.of("ledger", "far", "127.0.0.1", far.port())
-                            .withRemote(new Instance.Remote("us", true, false, 0));
+            link.announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, ""));
+            Instance ledger = Instance.of("ledger", "far", "127.0.0.1", far.port())
+                    .withRemote(new Instance.Remote("us", true, false, 0));
             link.register(
-                    ledger.withService("orders")
-                            .withRemote(new Instance.Remote("us", false, true, 0)),
+                    ledger.withService("orders").withRemote(new Instance.Remote("us", false, true, 0)),
                     ExternalState.ELSEWHERE);
             link.register(ledger, ExternalState.ELSEWHERE);
             await().atMost(LIMIT).until(() -> get(gateway, "ledger--us").statusCode() == 200);
-            await().atMost(LIMIT)
-                    .until(() -> get(gateway, "orders").body().equals(Applications.port(near)));
+            await().atMost(LIMIT).until(() -> get(gateway, "orders").body().equals(Applications.port(near)));
             assertThat(get(gateway, "orders--us").statusCode()).isEqualTo(404);
 
             Applications.kill(near);
@@ -168,12 +147,10 @@ class GatewayTest {
         ConfigurableApplicationContext other = applications.start("stock", ShopApplication.class);
         Set<String> both = Set.of(Applications.port(one), Applications.port(other));
         Set<String> answered = new HashSet<>();
-        await().atMost(LIMIT)
-                .until(
-                        () -> {
-                            answered.add(get(gateway, "stock").body());
-                            return answered.containsAll(both);
-                        });
+        await().atMost(LIMIT).until(() -> {
+            answered.add(get(gateway, "stock").body());
+            return answered.containsAll(both);
+        });
 
         Applications.kill(one);
 
@@ -191,8 +168,7 @@ class GatewayTest {
 
     @Test
     void noGetIsLostBecauseOfAnInstanceWithAWrongPort() throws Exception {
-        ConfigurableApplicationContext mvcGateway =
-                applications.start("mvc-gateway", MvcGateway.class);
+        ConfigurableApplicationContext mvcGateway = applications.start("mvc-gateway", MvcGateway.class);
         List<ConfigurableApplicationContext> gateways = List.of(gateway, mvcGateway);
         applications.start("prices", ShopApplication.class);
         for (ConfigurableApplicationContext each : gateways) {

@@ -3,23 +3,9 @@ package io.gossipdiscovery.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jayway.jsonpath.JsonPath;
-
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
-
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.env.YamlPropertySourceLoader;
-import org.springframework.cloud.commons.util.InetUtilsProperties;
-import org.springframework.core.env.MapPropertySource;
-import org.springframework.core.env.PropertySource;
-import org.springframework.core.io.ByteArrayResource;
-import org.springframework.mock.env.MockEnvironment;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -32,6 +18,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.env.YamlPropertySourceLoader;
+import org.springframework.cloud.commons.util.InetUtilsProperties;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.io.ByteArrayResource;
+import org.springframework.mock.env.MockEnvironment;
 
 /**
  * Binds the application settings that the README and the guides show. It runs on Spring Boot 3 and
@@ -90,28 +87,20 @@ class GuidePropertiesTest {
     @ParameterizedTest
     @MethodSource("blocks")
     void aNodeAcceptsTheValues(String yaml, @TempDir Path folder) throws IOException {
-        Path key =
-                Files.writeString(
-                        folder.resolve("cluster.key"),
-                        "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=");
+        Path key = Files.writeString(folder.resolve("cluster.key"), "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=");
         MockEnvironment environment =
-                new MockEnvironment()
-                        .withProperty("gossip.discovery.security.key-file", key.toString());
+                new MockEnvironment().withProperty("gossip.discovery.security.key-file", key.toString());
         environment
                 .getPropertySources()
                 .addLast(load(yaml.replace("com.example", getClass().getPackageName())));
         environment
                 .getPropertySources()
-                .addLast(
-                        new MapPropertySource(
-                                "machines", Map.of("gossip.discovery.bind.address", "0.0.0.0")));
+                .addLast(new MapPropertySource("machines", Map.of("gossip.discovery.bind.address", "0.0.0.0")));
 
         NodeConfig config =
-                ConfigMapping.toConfig(
-                        GossipDiscoveryProperties.current(environment), new InetUtilsProperties());
+                ConfigMapping.toConfig(GossipDiscoveryProperties.current(environment), new InetUtilsProperties());
 
-        assertThat(config.cluster())
-                .isEqualTo(environment.getProperty("gossip.discovery.cluster", "default"));
+        assertThat(config.cluster()).isEqualTo(environment.getProperty("gossip.discovery.cluster", "default"));
     }
 
     private static boolean isKnown(String setting) {
@@ -120,11 +109,8 @@ class GuidePropertiesTest {
     }
 
     private static MapPropertySource load(String yaml) throws IOException {
-        List<PropertySource<?>> documents =
-                new YamlPropertySourceLoader()
-                        .load(
-                                "guide",
-                                new ByteArrayResource(yaml.getBytes(StandardCharsets.UTF_8)));
+        List<PropertySource<?>> documents = new YamlPropertySourceLoader()
+                .load("guide", new ByteArrayResource(yaml.getBytes(StandardCharsets.UTF_8)));
         assertThat(documents).hasSize(1);
         return (MapPropertySource) documents.get(0);
     }

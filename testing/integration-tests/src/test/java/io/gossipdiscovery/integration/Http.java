@@ -13,20 +13,18 @@ import java.time.Duration;
 final class Http {
     static final Duration LIMIT = Duration.ofSeconds(60);
 
-    private static final HttpClient CLIENT = HttpClient.newBuilder().connectTimeout(LIMIT).build();
+    private static final HttpClient CLIENT =
+            HttpClient.newBuilder().connectTimeout(LIMIT).build();
 
     private Http() {}
 
-    static HttpResponse<String> get(String port, String path)
-            throws IOException, InterruptedException {
+    static HttpResponse<String> get(String port, String path) throws IOException, InterruptedException {
         return CLIENT.send(request(port, path).build(), BodyHandlers.ofString());
     }
 
-    static HttpResponse<String> post(String port, String path, String body)
-            throws IOException, InterruptedException {
+    static HttpResponse<String> post(String port, String path, String body) throws IOException, InterruptedException {
         return CLIENT.send(
-                request(port, path).POST(BodyPublishers.ofString(body)).build(),
-                BodyHandlers.ofString());
+                request(port, path).POST(BodyPublishers.ofString(body)).build(), BodyHandlers.ofString());
     }
 
     static HttpResponse<String> postJson(String port, String path, String json)
@@ -40,18 +38,12 @@ final class Http {
     }
 
     /** Returns the status of the response. An empty body means none. */
-    static int send(String port, String path, String method, String body)
-            throws IOException, InterruptedException {
-        HttpRequest request =
-                request(port, path)
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .header("Content-Type", "text/plain")
-                        .method(
-                                method,
-                                body.isEmpty()
-                                        ? BodyPublishers.noBody()
-                                        : BodyPublishers.ofString(body))
-                        .build();
+    static int send(String port, String path, String method, String body) throws IOException, InterruptedException {
+        HttpRequest request = request(port, path)
+                .version(HttpClient.Version.HTTP_1_1)
+                .header("Content-Type", "text/plain")
+                .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
+                .build();
         return CLIENT.send(request, BodyHandlers.discarding()).statusCode();
     }
 

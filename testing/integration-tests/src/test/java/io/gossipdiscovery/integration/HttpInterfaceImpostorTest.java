@@ -2,12 +2,11 @@ package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.ImpostorTest.realInstance;
 import static io.gossipdiscovery.integration.ImpostorTest.register;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 import io.gossipdiscovery.integration.ImpostorTest.Impostor;
-
+import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ApplicationContext;
@@ -16,8 +15,6 @@ import org.springframework.context.annotation.Import;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.registry.HttpServiceGroup.ClientType;
 import org.springframework.web.service.registry.ImportHttpServices;
-
-import java.io.IOException;
 
 /**
  * Repeats {@link ImpostorTest} with groups of HTTP interface clients, which Spring Boot 3 lacks.
@@ -28,13 +25,12 @@ class HttpInterfaceImpostorTest {
     @ValueSource(classes = {WithRestClient.class, WithWebClient.class})
     void anImpostorGetsNoRequest(Class<?> source) throws IOException {
         try (Applications applications = new Applications()) {
-            ApplicationContext caller =
-                    applications.start(
-                            "caller",
-                            source,
-                            "spring.http.clients.ssl.bundle=trusted",
-                            // Reactor Netty would ask a name server instead of the hosts file.
-                            "spring.http.clients.reactive.connector=jdk");
+            ApplicationContext caller = applications.start(
+                    "caller",
+                    source,
+                    "spring.http.clients.ssl.bundle=trusted",
+                    // Reactor Netty would ask a name server instead of the hosts file.
+                    "spring.http.clients.reactive.connector=jdk");
             Store store = caller.getBean(Store.class);
 
             for (Impostor impostor : Impostor.values()) {
@@ -65,9 +61,6 @@ class HttpInterfaceImpostorTest {
 
     @Configuration(proxyBeanMethods = false)
     @Import({CallerApplications.Common.class, ImpostorTest.Recipe.class})
-    @ImportHttpServices(
-            group = Callers.SERVICE,
-            types = Store.class,
-            clientType = ClientType.WEB_CLIENT)
+    @ImportHttpServices(group = Callers.SERVICE, types = Store.class, clientType = ClientType.WEB_CLIENT)
     static class WithWebClient {}
 }

@@ -1,10 +1,12 @@
 package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.Http.LIMIT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
@@ -19,10 +21,6 @@ import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.registry.HttpServiceGroup.ClientType;
 import org.springframework.web.service.registry.ImportHttpServices;
 
-import java.util.HashSet;
-import java.util.Locale;
-import java.util.Set;
-
 /** An HTTP interface client calls the service that has the name of its group. */
 @TestInstance(Lifecycle.PER_CLASS)
 class HttpInterfaceTest {
@@ -36,11 +34,8 @@ class HttpInterfaceTest {
     void start() {
         // The circuit breaker's default of one second is too short for the first call on a busy
         // machine.
-        caller =
-                applications.start(
-                        "caller",
-                        Caller.class,
-                        "resilience4j.timelimiter.configs.default.timeout-duration=60s");
+        caller = applications.start(
+                "caller", Caller.class, "resilience4j.timelimiter.configs.default.timeout-duration=60s");
         for (String name : new String[] {"shop", "shop", "stock", "stock"}) {
             ports.add(name + Applications.port(applications.start(name, ShopApplication.class)));
         }

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.Callers.SERVICE;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
@@ -9,7 +8,10 @@ import io.gossipdiscovery.integration.Callers.Caller;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -17,11 +19,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-
-import java.io.IOException;
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Tests the recipe of {@code docs/guide/secure.md} with each HTTP client: host name verification
@@ -32,8 +29,7 @@ class ImpostorTest {
     static final String HOST = "a.store.shop.internal";
     private static final int CALLS = 4;
 
-    private final Callers protectedCallers =
-            new Callers("spring.main.sources=" + Recipe.class.getName());
+    private final Callers protectedCallers = new Callers("spring.main.sources=" + Recipe.class.getName());
     private final Callers control = new Callers();
 
     static class Recipe {
@@ -42,8 +38,7 @@ class ImpostorTest {
             return instance -> {
                 String host = instance.getHost();
                 String domain = host.substring(host.indexOf('.') + 1);
-                return instance.isSecure()
-                        && domain.equalsIgnoreCase(instance.getServiceId() + ".shop.internal");
+                return instance.isSecure() && domain.equalsIgnoreCase(instance.getServiceId() + ".shop.internal");
             };
         }
     }
@@ -71,8 +66,7 @@ class ImpostorTest {
         }
 
         Instance instance(Backend server) {
-            return Instance.of(SERVICE, "impostor", host, server.port())
-                    .withSecure(certificate != null);
+            return Instance.of(SERVICE, "impostor", host, server.port()).withSecure(certificate != null);
         }
     }
 
@@ -101,7 +95,9 @@ class ImpostorTest {
                 }
 
                 register(caller.application(), impostor.instance(fake));
-                assertThat(caller.succeeds("http", "GET", "")).as("only %s", impostor).isFalse();
+                assertThat(caller.succeeds("http", "GET", ""))
+                        .as("only %s", impostor)
+                        .isFalse();
 
                 assertThat(fake.arrivals).as("%s", impostor).isEmpty();
             }
@@ -113,15 +109,13 @@ class ImpostorTest {
     void withoutTheFilterAnImpostorGetsRequests(String client) throws IOException {
         Caller caller = control.byName.get(client);
         for (Impostor impostor :
-                List.of(
-                        Impostor.OWN_NAME,
-                        Impostor.OWN_ADDRESS,
-                        Impostor.LONGER_NAME,
-                        Impostor.NO_TLS)) {
+                List.of(Impostor.OWN_NAME, Impostor.OWN_ADDRESS, Impostor.LONGER_NAME, Impostor.NO_TLS)) {
             try (Backend fake = impostor.start()) {
                 register(caller.application(), impostor.instance(fake));
 
-                assertThat(caller.succeeds("http", "GET", "")).as("%s", impostor).isTrue();
+                assertThat(caller.succeeds("http", "GET", ""))
+                        .as("%s", impostor)
+                        .isTrue();
                 assertThat(fake.arrivals).hasSize(1);
             }
         }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
@@ -20,10 +20,7 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerResponse;
-
 import reactor.core.publisher.Mono;
-
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The ingress of each site is a hand-written application that forwards to the plain name, and
@@ -42,16 +39,11 @@ class IngressLoopTest {
             ConfigurableApplicationContext servlet =
                     eu.start("ingress", ServletIngress.class, "logging.level.root=off");
             ConfigurableApplicationContext reactive =
-                    us.start(
-                            WebApplicationType.REACTIVE,
-                            "ingress",
-                            ReactiveIngress.class,
-                            "logging.level.root=off");
+                    us.start(WebApplicationType.REACTIVE, "ingress", ReactiveIngress.class, "logging.level.root=off");
             link(servlet, "us", reactive);
             link(reactive, "eu", servlet);
 
-            for (ConfigurableApplicationContext first :
-                    new ConfigurableApplicationContext[] {servlet, reactive}) {
+            for (ConfigurableApplicationContext first : new ConfigurableApplicationContext[] {servlet, reactive}) {
                 int status = Http.get(Applications.port(first), "/").statusCode();
 
                 assertThat(status).isGreaterThanOrEqualTo(500);
@@ -61,11 +53,8 @@ class IngressLoopTest {
         }
     }
 
-    private static void link(
-            ConfigurableApplicationContext from, String site, ConfigurableApplicationContext to) {
-        Instance ingress =
-                Instance.of(
-                        "orders", "ingress", "127.0.0.1", Integer.parseInt(Applications.port(to)));
+    private static void link(ConfigurableApplicationContext from, String site, ConfigurableApplicationContext to) {
+        Instance ingress = Instance.of("orders", "ingress", "127.0.0.1", Integer.parseInt(Applications.port(to)));
         Sites.importIngress(from.getBean(GossipNode.class).discovery(), site, 0, ingress);
     }
 
@@ -86,18 +75,16 @@ class IngressLoopTest {
         @Bean
         RouterFunction<ServerResponse> forward(RestClient.Builder builder, AtomicInteger hops) {
             return RouterFunctions.route()
-                    .GET(
-                            "/",
-                            request -> {
-                                if (hops.incrementAndGet() < MAX_HOPS) {
-                                    builder.build()
-                                            .get()
-                                            .uri("http://orders/")
-                                            .retrieve()
-                                            .toBodilessEntity();
-                                }
-                                return ServerResponse.ok().build();
-                            })
+                    .GET("/", request -> {
+                        if (hops.incrementAndGet() < MAX_HOPS) {
+                            builder.build()
+                                    .get()
+                                    .uri("http://orders/")
+                                    .retrieve()
+                                    .toBodilessEntity();
+                        }
+                        return ServerResponse.ok().build();
+                    })
                     .build();
         }
     }
@@ -118,15 +105,14 @@ class IngressLoopTest {
 
         @Bean
         WebFilter forward(WebClient.Builder builder, AtomicInteger hops) {
-            return (exchange, chain) ->
-                    hops.incrementAndGet() < MAX_HOPS
-                            ? builder.build()
-                                    .get()
-                                    .uri("http://orders/")
-                                    .retrieve()
-                                    .toBodilessEntity()
-                                    .then()
-                            : Mono.empty();
+            return (exchange, chain) -> hops.incrementAndGet() < MAX_HOPS
+                    ? builder.build()
+                            .get()
+                            .uri("http://orders/")
+                            .retrieve()
+                            .toBodilessEntity()
+                            .then()
+                    : Mono.empty();
         }
     }
 }

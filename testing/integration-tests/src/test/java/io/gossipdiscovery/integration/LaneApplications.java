@@ -3,7 +3,14 @@ package io.gossipdiscovery.integration;
 import io.micrometer.context.ContextExecutorService;
 import io.micrometer.context.ContextSnapshotFactory;
 import io.micrometer.observation.ObservationRegistry;
-
+import java.net.URI;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
@@ -49,18 +56,8 @@ import org.springframework.web.servlet.function.RequestPredicates;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerResponse;
-
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
-
-import java.net.URI;
-import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.function.Supplier;
 
 /**
  * The applications of {@link LanesTest}. Each answers with the ids of all that the request has
@@ -89,7 +86,8 @@ final class LaneApplications {
     @EnableAutoConfiguration
     @RestController
     static class Leaf {
-        @Autowired Environment environment;
+        @Autowired
+        Environment environment;
 
         /** Closing one application must not close the event loops of the others. */
         @Bean
@@ -145,8 +143,7 @@ final class LaneApplications {
 
         /** Takes the place of a property that Spring Boot 3 does not have. */
         @Bean
-        @ConditionalOnExpression(
-                "T(org.springframework.boot.SpringBootVersion).version.startsWith('3.')")
+        @ConditionalOnExpression("T(org.springframework.boot.SpringBootVersion).version.startsWith('3.')")
         ContextPropagatingTaskDecorator taskDecorator() {
             return new ContextPropagatingTaskDecorator();
         }
@@ -188,15 +185,25 @@ final class LaneApplications {
     @RestController
     static class Shop implements AutoCloseable {
         private final ExecutorService own = Executors.newFixedThreadPool(2);
-        private final ExecutorService wrapped =
-                ContextExecutorService.wrap(own, ContextSnapshotFactory.builder().build());
+        private final ExecutorService wrapped = ContextExecutorService.wrap(
+                own, ContextSnapshotFactory.builder().build());
         private final RestClient rest;
         private final WebClient web;
-        @Autowired RestTemplate template;
-        @Autowired FeignStock feign;
-        @Autowired CircuitBreakerFactory<?, ?> breakers;
-        @Autowired Background background;
-        @Autowired Leaf self;
+
+        @Autowired
+        RestTemplate template;
+
+        @Autowired
+        FeignStock feign;
+
+        @Autowired
+        CircuitBreakerFactory<?, ?> breakers;
+
+        @Autowired
+        Background background;
+
+        @Autowired
+        Leaf self;
 
         Shop(RestClient.Builder rest, WebClient.Builder web) {
             this.rest = rest.build();
@@ -224,18 +231,20 @@ final class LaneApplications {
                 case "restClient" -> get(STOCK);
                 case "restTemplate" -> template.getForObject(STOCK, String.class);
                 case "httpInterface" ->
-                        HttpServiceProxyFactory.builderFor(RestClientAdapter.create(rest))
-                                .build()
-                                .createClient(StockInterface.class)
-                                .whoami();
+                    HttpServiceProxyFactory.builderFor(RestClientAdapter.create(rest))
+                            .build()
+                            .createClient(StockInterface.class)
+                            .whoami();
                 case "webClient" -> reactive().block();
                 case "secondWebClient" ->
-                        reactive().delayElement(DELAY).flatMap(first -> reactive()).block();
+                    reactive().delayElement(DELAY).flatMap(first -> reactive()).block();
                 case "feign" -> feign.whoami();
                 case "circuitBreaker" -> breakers.create("stock").run(() -> get(STOCK));
                 case "async" -> background.run(() -> get(STOCK)).get();
                 case "asyncRestTemplate" ->
-                        background.run(() -> template.getForObject(STOCK, String.class)).get();
+                    background
+                            .run(() -> template.getForObject(STOCK, String.class))
+                            .get();
                 case "ownExecutor" -> own.submit(() -> get(STOCK)).get();
                 case "wrappedExecutor" -> wrapped.submit(() -> get(STOCK)).get();
                 default -> throw new IllegalArgumentException(way);
@@ -263,7 +272,9 @@ final class LaneApplications {
     static class Orders {
         private final RestClient rest;
         private final WebClient web;
-        @Autowired Leaf self;
+
+        @Autowired
+        Leaf self;
 
         Orders(RestClient.Builder rest, WebClient.Builder web) {
             this.rest = rest.build();
@@ -302,36 +313,23 @@ final class LaneApplications {
         RouteLocator routes(RouteLocatorBuilder builder, Environment environment) {
             return builder.routes()
                     .route(r -> r.path("/chain/**").uri("lb://shop"))
-                    .route(
-                            r ->
-                                    r.path("/whoami")
-                                            .filters(f -> f.removeRequestHeader("Gossip-Lane"))
-                                            .uri("lb://stock"))
-                    .route(
-                            r ->
-                                    r.path("/header")
-                                            .and()
-                                            .query("moved")
-                                            .filters(
-                                                    f ->
-                                                            f.filter(
-                                                                    (exchange, chain) -> {
-                                                                        exchange.getAttributes()
-                                                                                .put(
-                                                                                        ServerWebExchangeUtils
-                                                                                                .GATEWAY_REQUEST_URL_ATTR,
-                                                                                        URI.create(
-                                                                                                environment
-                                                                                                                .getRequiredProperty(
-                                                                                                                        "outside")
-                                                                                                        + "/header"));
-                                                                        return chain.filter(
-                                                                                exchange);
-                                                                    },
-                                                                    ReactiveLoadBalancerClientFilter
-                                                                                    .LOAD_BALANCER_CLIENT_FILTER_ORDER
-                                                                            + 2))
-                                            .uri("lb://shop"))
+                    .route(r -> r.path("/whoami")
+                            .filters(f -> f.removeRequestHeader("Gossip-Lane"))
+                            .uri("lb://stock"))
+                    .route(r -> r.path("/header")
+                            .and()
+                            .query("moved")
+                            .filters(f -> f.filter(
+                                    (exchange, chain) -> {
+                                        exchange.getAttributes()
+                                                .put(
+                                                        ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR,
+                                                        URI.create(environment.getRequiredProperty("outside")
+                                                                + "/header"));
+                                        return chain.filter(exchange);
+                                    },
+                                    ReactiveLoadBalancerClientFilter.LOAD_BALANCER_CLIENT_FILTER_ORDER + 2))
+                            .uri("lb://shop"))
                     .route(r -> r.path("/header").uri(environment.getRequiredProperty("outside")))
                     .build();
         }
@@ -345,34 +343,22 @@ final class LaneApplications {
             return route("/chain/**")
                     .filter(LoadBalancerFilterFunctions.lb("shop"))
                     .build()
-                    .and(
-                            route("/whoami")
-                                    .before(
-                                            BeforeFilterFunctions.removeRequestHeader(
-                                                    "Gossip-Lane"))
-                                    .filter(LoadBalancerFilterFunctions.lb("stock"))
-                                    .build())
-                    .and(
-                            GatewayRouterFunctions.route("moved")
-                                    .route(
-                                            RequestPredicates.param("moved", any -> true),
-                                            HandlerFunctions.http())
-                                    .filter(LoadBalancerFilterFunctions.lb("shop"))
-                                    .before(
-                                            BeforeFilterFunctions.uri(
-                                                    environment.getRequiredProperty("outside")))
-                                    .build())
-                    .and(
-                            route("/header")
-                                    .before(
-                                            BeforeFilterFunctions.uri(
-                                                    environment.getRequiredProperty("outside")))
-                                    .build());
+                    .and(route("/whoami")
+                            .before(BeforeFilterFunctions.removeRequestHeader("Gossip-Lane"))
+                            .filter(LoadBalancerFilterFunctions.lb("stock"))
+                            .build())
+                    .and(GatewayRouterFunctions.route("moved")
+                            .route(RequestPredicates.param("moved", any -> true), HandlerFunctions.http())
+                            .filter(LoadBalancerFilterFunctions.lb("shop"))
+                            .before(BeforeFilterFunctions.uri(environment.getRequiredProperty("outside")))
+                            .build())
+                    .and(route("/header")
+                            .before(BeforeFilterFunctions.uri(environment.getRequiredProperty("outside")))
+                            .build());
         }
 
         private static RouterFunctions.Builder route(String path) {
-            return GatewayRouterFunctions.route(path)
-                    .route(RequestPredicates.path(path), HandlerFunctions.http());
+            return GatewayRouterFunctions.route(path).route(RequestPredicates.path(path), HandlerFunctions.http());
         }
     }
 }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.Http.LIMIT;
 import static io.gossipdiscovery.integration.LanesTest.get;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.springframework.boot.WebApplicationType.REACTIVE;
@@ -12,7 +11,8 @@ import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -47,11 +47,7 @@ import org.springframework.web.reactive.function.client.WebClient;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerResponse;
-
 import reactor.core.publisher.Mono;
-
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Each way to use a circuit breaker, without any setting that propagates a context. */
 @Tag("slow")
@@ -68,26 +64,17 @@ class LaneBreakersTest {
     @BeforeAll
     void start() {
         stock = start(SERVLET, "stock", Stock.class);
-        start(SERVLET, "stock", Stock.class, "gossip.discovery.lane=broken")
-                        .getBean(Stock.class)
-                        .isBroken =
-                true;
-        mvc =
-                start(
-                        SERVLET,
-                        "mvc",
-                        Mvc.class,
-                        "spring.cloud.openfeign.circuitbreaker.enabled=true",
-                        // Spring's gateway leaks a connection of Apache's pool for each status that
-                        // trips its breaker. The property has another name on Spring Boot 3.
-                        "spring.http.clients.imperative.factory=jdk",
-                        "spring.http.client.factory=jdk");
-        flux =
-                start(
-                        REACTIVE,
-                        "flux",
-                        WebFlux.class,
-                        "spring.cloud.gateway.server.webflux.enabled=true");
+        start(SERVLET, "stock", Stock.class, "gossip.discovery.lane=broken").getBean(Stock.class).isBroken = true;
+        mvc = start(
+                SERVLET,
+                "mvc",
+                Mvc.class,
+                "spring.cloud.openfeign.circuitbreaker.enabled=true",
+                // Spring's gateway leaks a connection of Apache's pool for each status that
+                // trips its breaker. The property has another name on Spring Boot 3.
+                "spring.http.clients.imperative.factory=jdk",
+                "spring.http.client.factory=jdk");
+        flux = start(REACTIVE, "flux", WebFlux.class, "spring.cloud.gateway.server.webflux.enabled=true");
     }
 
     @AfterAll
@@ -105,8 +92,7 @@ class LaneBreakersTest {
         "flux, /annotation, annotation",
         "flux, /stock, gateway"
     })
-    void onlyOrdinaryCallsCountForABreaker(String application, String path, String name)
-            throws Exception {
+    void onlyOrdinaryCallsCountForABreaker(String application, String path, String name) throws Exception {
         var caller = application.equals("mvc") ? mvc : flux;
         stock.getBean(Stock.class).isBroken = false;
 
@@ -120,11 +106,10 @@ class LaneBreakersTest {
 
         CircuitBreaker breaker =
                 caller.getBean(CircuitBreakerRegistry.class).find(name).orElseThrow();
-        var timers =
-                caller.getBean(MeterRegistry.class)
-                        .get("resilience4j.circuitbreaker.calls")
-                        .tag("name", name)
-                        .timers();
+        var timers = caller.getBean(MeterRegistry.class)
+                .get("resilience4j.circuitbreaker.calls")
+                .tag("name", name)
+                .timers();
         await().atMost(LIMIT)
                 .until(() -> timers.stream().mapToLong(Timer::count).sum(), it -> it == 20);
         assertThat(breaker.getMetrics().getNumberOfFailedCalls()).isZero();
@@ -151,19 +136,14 @@ class LaneBreakersTest {
 
     private ConfigurableApplicationContext start(
             WebApplicationType type, String name, Class<?> source, String... properties) {
-        Stream<String> common =
-                Stream.of(
-                        "resilience4j.circuitbreaker.configs.default.sliding-window-size=" + WINDOW,
-                        "resilience4j.circuitbreaker.configs.default.minimum-number-of-calls="
-                                + WINDOW,
-                        "resilience4j.timelimiter.configs.default.timeout-duration=60s",
-                        "logging.level.org.apache.catalina=off",
-                        "logging.level.org.springframework.boot=off");
+        Stream<String> common = Stream.of(
+                "resilience4j.circuitbreaker.configs.default.sliding-window-size=" + WINDOW,
+                "resilience4j.circuitbreaker.configs.default.minimum-number-of-calls=" + WINDOW,
+                "resilience4j.timelimiter.configs.default.timeout-duration=60s",
+                "logging.level.org.apache.catalina=off",
+                "logging.level.org.springframework.boot=off");
         return applications.start(
-                type,
-                name,
-                source,
-                Stream.concat(common, Stream.of(properties)).toArray(String[]::new));
+                type, name, source, Stream.concat(common, Stream.of(properties)).toArray(String[]::new));
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -174,9 +154,7 @@ class LaneBreakersTest {
 
         @GetMapping("/stock")
         ResponseEntity<String> get() {
-            return isBroken
-                    ? ResponseEntity.internalServerError().build()
-                    : ResponseEntity.ok("stock");
+            return isBroken ? ResponseEntity.internalServerError().build() : ResponseEntity.ok("stock");
         }
     }
 
@@ -211,10 +189,7 @@ class LaneBreakersTest {
 
         @Bean
         RouterFunction<ServerResponse> routes(
-                RestTemplate client,
-                CircuitBreakerFactory<?, ?> factory,
-                FeignStock feign,
-                Annotated annotated) {
+                RestTemplate client, CircuitBreakerFactory<?, ?> factory, FeignStock feign, Annotated annotated) {
 
             Supplier<String> call = () -> client.getForObject(STOCK, String.class);
             var breaker = factory.create("factory");
@@ -223,16 +198,12 @@ class LaneBreakersTest {
                     .GET("/feign", any -> ServerResponse.ok().body(feign.get()))
                     .GET("/annotation", any -> ServerResponse.ok().body(annotated.call(call)))
                     .build()
-                    .and(
-                            GatewayRouterFunctions.route("stock")
-                                    .GET("/stock", HandlerFunctions.http())
-                                    .filter(
-                                            CircuitBreakerFilterFunctions.circuitBreaker(
-                                                    it ->
-                                                            it.setId("gateway")
-                                                                    .setStatusCodes("500")))
-                                    .filter(LoadBalancerFilterFunctions.lb("stock"))
-                                    .build());
+                    .and(GatewayRouterFunctions.route("stock")
+                            .GET("/stock", HandlerFunctions.http())
+                            .filter(CircuitBreakerFilterFunctions.circuitBreaker(
+                                    it -> it.setId("gateway").setStatusCodes("500")))
+                            .filter(LoadBalancerFilterFunctions.lb("stock"))
+                            .build());
         }
     }
 
@@ -242,17 +213,10 @@ class LaneBreakersTest {
         @Bean
         RouteLocator routes(RouteLocatorBuilder builder) {
             return builder.routes()
-                    .route(
-                            r ->
-                                    r.path("/stock")
-                                            .filters(
-                                                    f ->
-                                                            f.circuitBreaker(
-                                                                    it ->
-                                                                            it.setName("gateway")
-                                                                                    .addStatusCode(
-                                                                                            "500")))
-                                            .uri("lb://stock"))
+                    .route(r -> r.path("/stock")
+                            .filters(f ->
+                                    f.circuitBreaker(it -> it.setName("gateway").addStatusCode("500")))
+                            .uri("lb://stock"))
                     .build();
         }
     }
@@ -263,10 +227,7 @@ class LaneBreakersTest {
         private final ReactiveCircuitBreaker breaker;
         private final Annotated annotated;
 
-        WebFluxController(
-                WebClient.Builder builder,
-                ReactiveCircuitBreakerFactory<?, ?> factory,
-                Annotated annotated) {
+        WebFluxController(WebClient.Builder builder, ReactiveCircuitBreakerFactory<?, ?> factory, Annotated annotated) {
             call = builder.build().get().uri(STOCK).retrieve().bodyToMono(String.class);
             breaker = factory.create("factory");
             this.annotated = annotated;

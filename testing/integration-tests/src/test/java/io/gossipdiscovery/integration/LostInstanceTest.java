@@ -2,7 +2,6 @@ package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.Callers.SERVICE;
 import static io.gossipdiscovery.integration.Http.LIMIT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -15,10 +14,6 @@ import io.gossipdiscovery.processes.ChildProcess;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +25,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * One of three real processes is lost while all clients and gateways call them. The scenario runs
@@ -43,8 +40,7 @@ class LostInstanceTest {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(20);
 
     private static final List<String> UNSHARE = List.of("unshare", "--net", "--map-root-user");
-    private static final String DROP =
-            """
+    private static final String DROP = """
     table ip cut {
         chain input {
             type filter hook input priority 0;
@@ -76,38 +72,31 @@ class LostInstanceTest {
     }
 
     private static List<String> java(Class<?> main, String... arguments) {
-        List<String> all =
-                new ArrayList<>(
-                        List.of(
-                                "-Xmx400m",
-                                "-Dspring.devtools.restart.enabled=false",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                main.getName()));
+        List<String> all = new ArrayList<>(List.of(
+                "-Xmx400m",
+                "-Dspring.devtools.restart.enabled=false",
+                "-cp",
+                System.getProperty("java.class.path"),
+                main.getName()));
         all.addAll(List.of(arguments));
         return ChildProcess.jvm(all).command();
     }
 
     static final class Scenario {
-        private final String seed =
-                GossipDiscovery.start(GossipConfig.builder().bind("127.0.0.1", 0).build())
-                        .self()
-                        .address()
-                        .toString();
-        private final Callers callers =
-                new Callers(
-                        CONNECT_TIMEOUT,
-                        READ_TIMEOUT,
-                        "gossip.discovery.cluster=default",
-                        "gossip.discovery.seeds=" + seed);
+        private final String seed = GossipDiscovery.start(
+                        GossipConfig.builder().bind("127.0.0.1", 0).build())
+                .self()
+                .address()
+                .toString();
+        private final Callers callers = new Callers(
+                CONNECT_TIMEOUT, READ_TIMEOUT, "gossip.discovery.cluster=default", "gossip.discovery.seeds=" + seed);
         private final ExecutorService threads = Executors.newCachedThreadPool();
         private final Queue<String> posts = new ConcurrentLinkedQueue<>();
         private final Queue<String> failures = new ConcurrentLinkedQueue<>();
 
         public static void main(String[] arguments) {
             try {
-                ChildProcess.runOrFail(
-                        "", List.of(ChildProcess.tool("ip"), "link", "set", "lo", "up"));
+                ChildProcess.runOrFail("", List.of(ChildProcess.tool("ip"), "link", "set", "lo", "up"));
                 Scenario scenario = new Scenario();
                 scenario.start("127.0.1.1", new Semaphore(0));
                 scenario.start("127.0.1.2", new Semaphore(0));
@@ -161,48 +150,38 @@ class LostInstanceTest {
                 var application = callers.byName.get(client).application();
                 var instances =
                         application.getBean(GossipNode.class).discovery().externalInstances();
-                FunctionCounter retries =
-                        application
-                                .getBean(MeterRegistry.class)
-                                .get("gossip.retries")
-                                .functionCounter();
+                FunctionCounter retries = application
+                        .getBean(MeterRegistry.class)
+                        .get("gossip.retries")
+                        .functionCounter();
                 double before = retries.count();
 
                 instances.register(unreachable, ExternalState.ELSEWHERE);
-                await(client)
-                        .atMost(LIMIT)
-                        .until(
-                                () -> {
-                                    call(client, "GET");
-                                    assertThat(failures).isEmpty();
-                                    return retries.count() > before;
-                                });
+                await(client).atMost(LIMIT).until(() -> {
+                    call(client, "GET");
+                    assertThat(failures).isEmpty();
+                    return retries.count() > before;
+                });
                 instances.deregister(unreachable.key());
             }
         }
 
         private static void cutOff(String host) {
-            ChildProcess.runOrFail(
-                    DROP.formatted(host), List.of(ChildProcess.tool("nft"), "-f", "-"));
+            ChildProcess.runOrFail(DROP.formatted(host), List.of(ChildProcess.tool("nft"), "-f", "-"));
         }
 
         private ChildProcess start(String host, Semaphore gets) {
-            ChildProcess process =
-                    ChildProcess.start(
-                            java(StoreProcess.class, host, seed),
-                            line -> {
-                                if (line.startsWith("POST ")) {
-                                    posts.add(line);
-                                } else if (line.startsWith("GET ")) {
-                                    gets.release();
-                                }
-                            });
+            ChildProcess process = ChildProcess.start(java(StoreProcess.class, host, seed), line -> {
+                if (line.startsWith("POST ")) {
+                    posts.add(line);
+                } else if (line.startsWith("GET ")) {
+                    gets.release();
+                }
+            });
             for (GossipDiscovery node : callers.nodes()) {
                 await().atMost(LIMIT)
-                        .until(
-                                () ->
-                                        node.select(SERVICE).instances().stream()
-                                                .anyMatch(it -> it.host().equals(host)));
+                        .until(() -> node.select(SERVICE).instances().stream()
+                                .anyMatch(it -> it.host().equals(host)));
             }
             return process;
         }

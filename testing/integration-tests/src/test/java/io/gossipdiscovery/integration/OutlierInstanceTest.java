@@ -2,7 +2,6 @@ package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.Callers.SERVICE;
 import static io.gossipdiscovery.integration.Http.LIMIT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,16 +13,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.node.GossipNode;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.cloud.client.ServiceInstance;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +23,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.cloud.client.ServiceInstance;
 
 /** Each client and gateway, with the default settings, calls a sick and a healthy instance. */
 @TestInstance(Lifecycle.PER_CLASS)
@@ -140,35 +137,31 @@ class OutlierInstanceTest {
      * some.
      */
     private void awaitAvoidance(Caller caller) {
-        Balancer<ServiceInstance> balancer =
-                caller.application()
-                        .getBean(ApplicationRouting.class)
-                        .balancer(SERVICE)
-                        .orElseThrow()
-                        .balancer();
+        Balancer<ServiceInstance> balancer = caller.application()
+                .getBean(ApplicationRouting.class)
+                .balancer(SERVICE)
+                .orElseThrow()
+                .balancer();
         AtomicInteger polls = new AtomicInteger();
-        until(
-                () -> {
-                    long now = System.nanoTime();
-                    List<ServiceInstance> picks =
-                            Stream.generate(() -> balancer.pick(List.of(), now).orElseThrow())
-                                    .limit(2)
-                                    .toList();
-                    ServiceInstance good =
-                            picks.stream()
-                                    .filter(it -> it.getPort() == healthy.port())
-                                    .findAny()
-                                    .orElse(null);
-                    if (good != null && polls.incrementAndGet() > 500) {
-                        Duration usual =
-                                balancer.snapshot(now)
-                                        .statistics()
-                                        .get(ServiceBalancer.targetOf(good))
-                                        .time();
-                        balancer.start(good, now - usual.toNanos()).end(Outcome.SUCCESS, now);
-                    }
-                    return picks.stream().noneMatch(it -> it.getPort() == sick.port());
-                });
+        until(() -> {
+            long now = System.nanoTime();
+            List<ServiceInstance> picks = Stream.generate(
+                            () -> balancer.pick(List.of(), now).orElseThrow())
+                    .limit(2)
+                    .toList();
+            ServiceInstance good = picks.stream()
+                    .filter(it -> it.getPort() == healthy.port())
+                    .findAny()
+                    .orElse(null);
+            if (good != null && polls.incrementAndGet() > 500) {
+                Duration usual = balancer.snapshot(now)
+                        .statistics()
+                        .get(ServiceBalancer.targetOf(good))
+                        .time();
+                balancer.start(good, now - usual.toNanos()).end(Outcome.SUCCESS, now);
+            }
+            return picks.stream().noneMatch(it -> it.getPort() == sick.port());
+        });
     }
 
     Stream<String> clients() {
@@ -178,17 +171,14 @@ class OutlierInstanceTest {
     private Caller register(String client, int sickPort) {
         Caller caller = callers.byName.get(client);
         GossipNode node = caller.application().getBean(GossipNode.class);
-        List<Instance> both =
-                List.of(
-                        Instance.of(SERVICE, "sick", "127.0.0.1", sickPort),
-                        Instance.of(SERVICE, "healthy", "127.0.0.1", healthy.port()));
+        List<Instance> both = List.of(
+                Instance.of(SERVICE, "sick", "127.0.0.1", sickPort),
+                Instance.of(SERVICE, "healthy", "127.0.0.1", healthy.port()));
         node.discovery().replace(List.of(), both);
-        until(
-                () ->
-                        node.catalog().all(SERVICE).stream()
-                                .map(CatalogEntry::instance)
-                                .toList()
-                                .containsAll(both));
+        until(() -> node.catalog().all(SERVICE).stream()
+                .map(CatalogEntry::instance)
+                .toList()
+                .containsAll(both));
         caller.forgetEarlierCalls();
         return caller;
     }

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.Http.LIMIT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
@@ -9,7 +8,17 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -35,21 +44,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.web.client.RestClient;
-
 import reactor.core.publisher.Flux;
 import reactor.core.scheduler.Schedulers;
-
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * A team's own rules for load balancing. The control is plain Spring Cloud with a fixed list. Each
@@ -59,30 +55,28 @@ import java.util.stream.Stream;
 class OwnRulesTest {
     private static final String SPRING = "spring.cloud.loadbalancer.";
     private static final int CALLS = 60;
-    private static final List<String> SERVICES =
-            List.of(
-                    "own",
-                    "weighted",
-                    "hinted",
-                    "sticky",
-                    "same",
-                    "retried",
-                    "zoned",
-                    "zoned-and-healthy",
-                    "zoned-and-failing",
-                    "rolled-out",
-                    "pinned",
-                    "asynchronous",
-                    "writing",
-                    "cached",
-                    "cached-then-hinted",
-                    "extended",
-                    "frozen-list");
-    private static final List<Map<String, String>> METADATA =
-            List.of(
-                    Map.of("weight", "3", "hint", "red", "zone", "a"),
-                    Map.of("weight", "2", "hint", "blue", "zone", "b"),
-                    Map.of("weight", "1", "hint", "green", "zone", "b"));
+    private static final List<String> SERVICES = List.of(
+            "own",
+            "weighted",
+            "hinted",
+            "sticky",
+            "same",
+            "retried",
+            "zoned",
+            "zoned-and-healthy",
+            "zoned-and-failing",
+            "rolled-out",
+            "pinned",
+            "asynchronous",
+            "writing",
+            "cached",
+            "cached-then-hinted",
+            "extended",
+            "frozen-list");
+    private static final List<Map<String, String>> METADATA = List.of(
+            Map.of("weight", "3", "hint", "red", "zone", "a"),
+            Map.of("weight", "2", "hint", "blue", "zone", "b"),
+            Map.of("weight", "1", "hint", "green", "zone", "b"));
 
     private final Applications applications = new Applications();
     private final Map<String, List<Backend>> backends = new HashMap<>();
@@ -98,8 +92,7 @@ class OwnRulesTest {
             for (int i = 0; i < 3; i++) {
                 int port = backends.get(service).get(i).port();
                 instances.add(
-                        Instance.of(service, service + i, "127.0.0.1", port)
-                                .withMetadata(METADATA.get(i)));
+                        Instance.of(service, service + i, "127.0.0.1", port).withMetadata(METADATA.get(i)));
             }
         }
         plain = start(asFixedList(instances));
@@ -107,7 +100,8 @@ class OwnRulesTest {
         GossipNode node = ours.getBean(GossipNode.class);
         node.discovery().replace(List.of(), instances);
         await().atMost(LIMIT)
-                .until(() -> SERVICES.stream().allMatch(it -> node.catalog().all(it).size() == 3));
+                .until(() ->
+                        SERVICES.stream().allMatch(it -> node.catalog().all(it).size() == 3));
     }
 
     @AfterAll
@@ -126,8 +120,7 @@ class OwnRulesTest {
         "sticky,   Cookie,        sc-lb-instance-id=sticky0, 60",
         "sticky,   Cookie,        sc-lb-instance-id=sticky2, 0"
     })
-    void theSameInstancesAreCalledAsWithPlainSpringCloud(
-            String service, String header, String value, int ofTheFirst) {
+    void theSameInstancesAreCalledAsWithPlainSpringCloud(String service, String header, String value, int ofTheFirst) {
         List<Integer> expected = call(plain, service, header, value);
 
         assertThat(expected.get(0)).isEqualTo(ofTheFirst);
@@ -141,8 +134,7 @@ class OwnRulesTest {
         assertThat(call(plain, "weighted")).containsExactly(30, 20, 10);
         // A pause of this JVM looks like a slow answer, after which an instance loses some turns.
         await().atMost(LIMIT)
-                .untilAsserted(
-                        () -> assertThat(call(ours, "weighted")).containsExactly(30, 20, 10));
+                .untilAsserted(() -> assertThat(call(ours, "weighted")).containsExactly(30, 20, 10));
 
         heaviest.answerWith("500 Internal Server Error");
 
@@ -171,15 +163,7 @@ class OwnRulesTest {
         beginRollout("rolled-out");
 
         for (ConfigurableApplicationContext caller : List.of(plain, ours, plain, ours)) {
-            assertThat(
-                            IntStream.range(0, 3)
-                                    .anyMatch(
-                                            i ->
-                                                    status(
-                                                                    caller,
-                                                                    "http://rolled-out/new?time="
-                                                                            + i)
-                                                            == 200))
+            assertThat(IntStream.range(0, 3).anyMatch(i -> status(caller, "http://rolled-out/new?time=" + i) == 200))
                     .isTrue();
         }
     }
@@ -227,15 +211,13 @@ class OwnRulesTest {
     void noFailoverIsReportedIfASupplierPreventsIt() {
         GossipNode node = ours.getBean(GossipNode.class);
         backends.get("frozen-list").forEach(it -> it.answerWith("503 Service Unavailable"));
-        Sites.importIngress(
-                node.discovery(), "us", 0, Instance.of("frozen-list", "ingress", "127.0.0.1", 1));
+        Sites.importIngress(node.discovery(), "us", 0, Instance.of("frozen-list", "ingress", "127.0.0.1", 1));
 
         assertThat(call(ours, "frozen-list")).allMatch(it -> it > 0);
 
-        assertThat(
-                        ours.getBean(ApplicationRouting.class)
-                                .select(node.catalog(), "frozen-list", System.nanoTime())
-                                .failover())
+        assertThat(ours.getBean(ApplicationRouting.class)
+                        .select(node.catalog(), "frozen-list", System.nanoTime())
+                        .failover())
                 .isEmpty();
     }
 
@@ -243,9 +225,7 @@ class OwnRulesTest {
     void aSupplierMayChangeTheListAndTheMetadata() {
         backends.get("writing").get(0).answerWith("200 OK");
 
-        assertThat(call(ours, "writing"))
-                .isEqualTo(call(plain, "writing"))
-                .containsExactly(0, 0, CALLS);
+        assertThat(call(ours, "writing")).isEqualTo(call(plain, "writing")).containsExactly(0, 0, CALLS);
     }
 
     @ParameterizedTest
@@ -275,12 +255,7 @@ class OwnRulesTest {
             for (Backend added : List.of(first, second)) {
                 ours.getBean(GossipNode.class)
                         .discovery()
-                        .register(
-                                Instance.of(
-                                        alias + "-target",
-                                        "at-" + added.port(),
-                                        "127.0.0.1",
-                                        added.port()));
+                        .register(Instance.of(alias + "-target", "at-" + added.port(), "127.0.0.1", added.port()));
 
                 IntStream.range(0, CALLS).forEach(i -> status(ours, "http://" + alias + "/"));
 
@@ -296,7 +271,9 @@ class OwnRulesTest {
 
     private static int status(ConfigurableApplicationContext caller, String url) {
         RestClient client = caller.getBean(RestClient.Builder.class).build();
-        return client.get().uri(url).exchange((sent, answer) -> answer.getStatusCode().value());
+        return client.get()
+                .uri(url)
+                .exchange((sent, answer) -> answer.getStatusCode().value());
     }
 
     @Test
@@ -327,8 +304,7 @@ class OwnRulesTest {
     }
 
     /** Returns how many requests each instance has got. */
-    private List<Integer> call(
-            ConfigurableApplicationContext caller, String service, String header, String value) {
+    private List<Integer> call(ConfigurableApplicationContext caller, String service, String header, String value) {
         backends.get(service).forEach(it -> it.arrivals.clear());
         RestClient client = caller.getBean(RestClient.Builder.class).build();
         for (int i = 0; i < CALLS; i++) {
@@ -360,14 +336,10 @@ class OwnRulesTest {
         for (int i = 0; i < instances.size(); i++) {
             Instance instance = instances.get(i);
             String prefix =
-                    "spring.cloud.discovery.client.simple.instances.%s[%d]."
-                            .formatted(instance.service(), i % 3);
+                    "spring.cloud.discovery.client.simple.instances.%s[%d].".formatted(instance.service(), i % 3);
             properties.add(prefix + "instance-id=" + instance.id());
             properties.add(prefix + "uri=http://127.0.0.1:" + instance.port());
-            instance.metadata()
-                    .forEach(
-                            (key, value) ->
-                                    properties.add(prefix + "metadata." + key + "=" + value));
+            instance.metadata().forEach((key, value) -> properties.add(prefix + "metadata." + key + "=" + value));
         }
         return properties;
     }
@@ -416,10 +388,7 @@ class OwnRulesTest {
         ServiceInstanceListSupplier firstListOnly(ConfigurableApplicationContext context) {
             AtomicReference<List<ServiceInstance>> first = new AtomicReference<>();
             return afterDiscovery(
-                    context,
-                    lists ->
-                            lists.map(
-                                    it -> first.updateAndGet(known -> known == null ? it : known)));
+                    context, lists -> lists.map(it -> first.updateAndGet(known -> known == null ? it : known)));
         }
     }
 
@@ -429,12 +398,9 @@ class OwnRulesTest {
 
         @Bean
         ServiceInstanceListSupplier cached(ConfigurableApplicationContext context) {
-            var source =
-                    afterDiscovery(
-                            context, lists -> lists.doOnNext(any -> lookups.incrementAndGet()));
+            var source = afterDiscovery(context, lists -> lists.doOnNext(any -> lookups.incrementAndGet()));
             var cached = ServiceInstanceListSupplier.builder().withBase(source).withCaching();
-            return (source.getServiceId().endsWith("hinted") ? cached.withHints() : cached)
-                    .build(context);
+            return (source.getServiceId().endsWith("hinted") ? cached.withHints() : cached).build(context);
         }
     }
 
@@ -444,14 +410,10 @@ class OwnRulesTest {
         ServiceInstanceListSupplier alias(ConfigurableApplicationContext context) {
             String name = LoadBalancerClientFactory.getName(context.getEnvironment());
             DiscoveryClient client =
-                    (name.endsWith("parent") ? context.getParent() : context)
-                            .getBean(DiscoveryClient.class);
+                    (name.endsWith("parent") ? context.getParent() : context).getBean(DiscoveryClient.class);
             UnaryOperator<List<ServiceInstance>> extend =
-                    own ->
-                            Stream.concat(
-                                            own.stream(),
-                                            client.getInstances(name + "-target").stream())
-                                    .toList();
+                    own -> Stream.concat(own.stream(), client.getInstances(name + "-target").stream())
+                            .toList();
             return ServiceInstanceListSupplier.builder()
                     .withBase(afterDiscovery(context, lists -> lists.map(extend)))
                     .withCaching()
@@ -473,12 +435,10 @@ class OwnRulesTest {
     }
 
     private static ServiceInstanceListSupplier afterDiscovery(
-            ConfigurableApplicationContext context,
-            UnaryOperator<Flux<List<ServiceInstance>>> rule) {
-        return new DelegatingServiceInstanceListSupplier(
-                ServiceInstanceListSupplier.builder()
-                        .withBlockingDiscoveryClient()
-                        .build(context)) {
+            ConfigurableApplicationContext context, UnaryOperator<Flux<List<ServiceInstance>>> rule) {
+        return new DelegatingServiceInstanceListSupplier(ServiceInstanceListSupplier.builder()
+                .withBlockingDiscoveryClient()
+                .build(context)) {
             @Override
             public Flux<List<ServiceInstance>> get() {
                 return rule.apply(delegate.get());

@@ -2,7 +2,6 @@ package io.gossipdiscovery.integration;
 
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.spring.events.GossipEvents;
-
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.context.ApplicationEventPublisher;
@@ -27,8 +26,7 @@ class Prices {
 
     @Cacheable("prices")
     public Integer cents(String product) {
-        return jdbc.queryForObject(
-                "select cents from price where product = ?", Integer.class, product);
+        return jdbc.queryForObject("select cents from price where product = ?", Integer.class, product);
     }
 
     @Transactional

@@ -1,7 +1,11 @@
 package io.gossipdiscovery.integration;
 
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.SpringApplication;
@@ -12,18 +16,13 @@ import org.springframework.core.env.Environment;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-import java.lang.ref.WeakReference;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-
 /** An application that Devtools restart on request. */
 @RestController
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 class RestartingApplication {
-    @Autowired private Environment environment;
+    @Autowired
+    private Environment environment;
 
     public static void main(String[] args) {
         loaders().add(new WeakReference<>(RestartingApplication.class.getClassLoader()));
@@ -44,7 +43,8 @@ class RestartingApplication {
         ClassLoader own = getClass().getClassLoader();
         Map<String, Object> state = new TreeMap<>();
         state.put("starts", loaders().size());
-        state.put("freed", loaders().stream().map(loader -> loader.get() == null).toList());
+        state.put(
+                "freed", loaders().stream().map(loader -> loader.get() == null).toList());
         state.put("sharesLoader", GossipNode.class.getClassLoader() == own);
         state.put("drain", environment.getProperty("gossip.discovery.shutdown.drain", ""));
         state.put(

@@ -2,7 +2,6 @@ package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.Callers.SERVICE;
 import static io.gossipdiscovery.integration.Http.LIMIT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -15,20 +14,6 @@ import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties.StickySession;
-import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
-
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -41,6 +26,18 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties.StickySession;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 
 /**
  * What instances receive from each client and gateway if one of them fails. The control is the same
@@ -58,15 +55,14 @@ class RetryTest {
     /** Larger than the buffers of the servers. */
     private static final String BODY = "0123456789".repeat(5000);
 
-    private static final List<Request> FURTHER_REQUESTS =
-            List.of(
-                    new Request("POST", BODY),
-                    new Request("PUT", ""),
-                    new Request("PUT", BODY),
-                    new Request("DELETE", ""),
-                    new Request("DELETE", BODY),
-                    new Request("GET", ""),
-                    new Request("GET", BODY));
+    private static final List<Request> FURTHER_REQUESTS = List.of(
+            new Request("POST", BODY),
+            new Request("PUT", ""),
+            new Request("PUT", BODY),
+            new Request("DELETE", ""),
+            new Request("DELETE", BODY),
+            new Request("GET", ""),
+            new Request("GET", BODY));
 
     private final List<Backend> backends = new ArrayList<>();
     private final Map<Fault, Setup> setups = new EnumMap<>(Fault.class);
@@ -134,8 +130,7 @@ class RetryTest {
         }
     }
 
-    private void assertSameArrivals(String client, Fault fault, String method, String body)
-            throws IOException {
+    private void assertSameArrivals(String client, Fault fault, String method, String body) throws IOException {
         String request = method + " with " + body.length() + " bytes";
         List<List<Arrival>> without = callBoth(control, client, fault, method, body);
         if (without.stream().allMatch(List::isEmpty)) {
@@ -148,11 +143,11 @@ class RetryTest {
         List<Arrival> firstAttempts = without.stream().flatMap(List::stream).toList();
         for (List<Arrival> ofOneCall : with) {
             assertThat(ofOneCall.stream().allMatch(firstAttempts::contains))
-                    .as(
-                            "%s arrives as %s, not as %s",
-                            request, brief(ofOneCall), brief(firstAttempts))
+                    .as("%s arrives as %s, not as %s", request, brief(ofOneCall), brief(firstAttempts))
                     .isTrue();
-            assertThat(ofOneCall.stream().filter(it -> !it.line().startsWith("GET ")).count())
+            assertThat(ofOneCall.stream()
+                            .filter(it -> !it.line().startsWith("GET "))
+                            .count())
                     .as("runs of " + request)
                     .isLessThanOrEqualTo(most);
         }
@@ -192,16 +187,15 @@ class RetryTest {
 
     @ParameterizedTest
     @CsvSource({", false", "http, true", "HTTP, true", "ws, false", "ws, true", "wss, true"})
-    void aCallThatAsksForTlsNeverGoesOutWithoutIt(String scheme, boolean isSecure)
-            throws IOException {
+    void aCallThatAsksForTlsNeverGoesOutWithoutIt(String scheme, boolean isSecure) throws IOException {
         Backend plain = add(Backend.plain());
         Backend secure = add(Backend.with(Certificate.GOOD));
         Instance good = instance(1, secure).withSecure(true);
-        Instance refusing = Instance.of(SERVICE, "1", HOST, secure.refusingPort()).withSecure(true);
-        Instance withoutTls =
-                instance(2, plain)
-                        .withSecure(isSecure)
-                        .withMetadata(scheme == null ? Map.of() : Map.of("scheme", scheme));
+        Instance refusing =
+                Instance.of(SERVICE, "1", HOST, secure.refusingPort()).withSecure(true);
+        Instance withoutTls = instance(2, plain)
+                .withSecure(isSecure)
+                .withMetadata(scheme == null ? Map.of() : Map.of("scheme", scheme));
         for (Instance other : List.of(refusing, good)) {
             for (String client : clientsThatCanAskForTls().toList()) {
                 for (Callers callers : List.of(control, resending, retrying)) {
@@ -224,13 +218,9 @@ class RetryTest {
         Caller gateway = resending.byName.get(WEBFLUX_GATEWAY);
         Backend plain = add(Backend.plain());
         register(gateway, instance(1, plain), instance(2, plain));
-        URI url =
-                URI.create(
-                        "ws://" + HOST + ":" + Applications.port(gateway.application()) + "/wss");
+        URI url = URI.create("ws://" + HOST + ":" + Applications.port(gateway.application()) + "/wss");
 
-        HttpClient.newHttpClient()
-                .newWebSocketBuilder()
-                .buildAsync(url, new WebSocket.Listener() {});
+        HttpClient.newHttpClient().newWebSocketBuilder().buildAsync(url, new WebSocket.Listener() {});
 
         until(() -> plain.handshakes.get() > 0 || !plain.arrivals.isEmpty());
         assertThat(plain.arrivals).isEmpty();
@@ -240,11 +230,10 @@ class RetryTest {
     void theWebFluxGatewayMovesAnUnsentPostWithItsBodyAndItsStickyCookie() throws IOException {
         Caller gateway = resending.byName.get(WEBFLUX_GATEWAY);
         Setup setup = setUp(gateway, Fault.REFUSES);
-        StickySession sticky =
-                gateway.application()
-                        .getBean(LoadBalancerClientFactory.class)
-                        .getProperties(SERVICE)
-                        .getStickySession();
+        StickySession sticky = gateway.application()
+                .getBean(LoadBalancerClientFactory.class)
+                .getProperties(SERVICE)
+                .getStickySession();
         sticky.setAddServiceInstanceCookie(true);
         try {
             assertThat(gateway.succeeds("http", "POST", BODY)).isTrue();
@@ -300,8 +289,7 @@ class RetryTest {
         "WebFlux gateway, retry, false",
         "WebMVC gateway on Reactor, retry, false"
     })
-    void springsRetryMayRepeatAPost(String client, String route, boolean repeats)
-            throws IOException {
+    void springsRetryMayRepeatAPost(String client, String route, boolean repeats) throws IOException {
         int runs = runsIfBothHangUp(retrying.byName.get(client), route, "POST", "", "");
 
         assertThat(runs).isPositive();
@@ -323,8 +311,7 @@ class RetryTest {
     }
 
     /** Returns how often one call arrives at two instances that hang up after the given text. */
-    private int runsIfBothHangUp(
-            Caller caller, String route, String method, String body, String text)
+    private int runsIfBothHangUp(Caller caller, String route, String method, String body, String text)
             throws IOException {
         Backend first = hangingUpAfter(text);
         Backend second = hangingUpAfter(text);
@@ -378,8 +365,7 @@ class RetryTest {
     }
 
     /** Makes two calls, so that each instance is chosen. Returns what has arrived for each call. */
-    private List<List<Arrival>> callBoth(
-            Callers callers, String client, Fault fault, String method, String body)
+    private List<List<Arrival>> callBoth(Callers callers, String client, Fault fault, String method, String body)
             throws IOException {
         Caller caller = callers.byName.get(client);
         Setup setup = setUp(caller, fault);
@@ -388,9 +374,7 @@ class RetryTest {
             caller.takeFilterRuns();
             caller.succeeds("http", method, body);
             calls.add(setup.takeArrivals());
-            assertThat(caller.takeFilterRuns())
-                    .as("runs of filters")
-                    .isEqualTo(client.contains("gateway") ? 2 : 0);
+            assertThat(caller.takeFilterRuns()).as("runs of filters").isEqualTo(client.contains("gateway") ? 2 : 0);
         }
         return calls;
     }
@@ -407,31 +391,27 @@ class RetryTest {
     }
 
     private Setup create(Fault fault) throws IOException {
-        Certificate certificate =
-                switch (fault) {
-                    case HAS_A_CERTIFICATE_FOR_ANOTHER_NAME -> Certificate.OTHER_NAME;
-                    case HAS_AN_UNTRUSTED_CERTIFICATE -> Certificate.UNTRUSTED;
-                    case HAS_TLS_AND_REDIRECTS_TO_A_BAD_CERTIFICATE -> Certificate.GOOD;
-                    default -> null;
-                };
+        Certificate certificate = switch (fault) {
+            case HAS_A_CERTIFICATE_FOR_ANOTHER_NAME -> Certificate.OTHER_NAME;
+            case HAS_AN_UNTRUSTED_CERTIFICATE -> Certificate.UNTRUSTED;
+            case HAS_TLS_AND_REDIRECTS_TO_A_BAD_CERTIFICATE -> Certificate.GOOD;
+            default -> null;
+        };
         boolean isSecure = certificate != null;
         Backend first = add(isSecure ? Backend.with(certificate) : Backend.plain());
         Backend healthy = add(isSecure ? Backend.with(Certificate.GOOD) : Backend.plain());
         Instance faulty = instance(1, first).withSecure(isSecure);
         switch (fault) {
             case REFUSES -> faulty = Instance.of(SERVICE, "1", HOST, first.refusingPort());
-            case HAS_AN_UNKNOWN_HOST ->
-                    faulty = Instance.of(SERVICE, "1", UNKNOWN_HOST, first.port());
-            case REDIRECTS_TO_A_REFUSING_PORT ->
-                    first.redirectTo("http://" + HOST + ":" + first.refusingPort() + "/");
+            case HAS_AN_UNKNOWN_HOST -> faulty = Instance.of(SERVICE, "1", UNKNOWN_HOST, first.port());
+            case REDIRECTS_TO_A_REFUSING_PORT -> first.redirectTo("http://" + HOST + ":" + first.refusingPort() + "/");
             case REDIRECTS_TO_AN_UNKNOWN_HOST -> first.redirectTo("http://" + UNKNOWN_HOST + "/");
             case REDIRECTS_TO_A_BAD_CERTIFICATE, HAS_TLS_AND_REDIRECTS_TO_A_BAD_CERTIFICATE ->
-                    first.redirectTo(
-                            "https://"
-                                    + HOST
-                                    + ":"
-                                    + add(Backend.with(Certificate.UNTRUSTED)).port()
-                                    + "/");
+                first.redirectTo("https://"
+                        + HOST
+                        + ":"
+                        + add(Backend.with(Certificate.UNTRUSTED)).port()
+                        + "/");
             case DIES_BEFORE_ITS_ANSWER -> first.dieBeforeTheAnswer();
             default -> {}
         }
@@ -443,13 +423,11 @@ class RetryTest {
         GossipDiscovery node = caller.application().getBean(GossipNode.class).discovery();
         caller.forgetEarlierCalls();
         Stream.of(instances).forEach(node::register);
-        until(
-                () ->
-                        node.catalog().all(SERVICE).stream()
-                                        .map(CatalogEntry::instance)
-                                        .toList()
-                                        .containsAll(List.of(instances))
-                                && callable(caller) == 2);
+        until(() -> node.catalog().all(SERVICE).stream()
+                        .map(CatalogEntry::instance)
+                        .toList()
+                        .containsAll(List.of(instances))
+                && callable(caller) == 2);
     }
 
     /** Returns how many instances the load balancer may choose. */
@@ -480,7 +458,9 @@ class RetryTest {
     }
 
     private static List<String> brief(List<Arrival> arrivals) {
-        return arrivals.stream().map(it -> it.line() + it.headers() + it.body().length()).toList();
+        return arrivals.stream()
+                .map(it -> it.line() + it.headers() + it.body().length())
+                .toList();
     }
 
     private static void until(Callable<Boolean> condition) {

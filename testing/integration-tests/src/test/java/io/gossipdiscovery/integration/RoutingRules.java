@@ -2,6 +2,9 @@ package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.Callers.SERVICE;
 
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -26,13 +29,8 @@ import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.cloud.loadbalancer.support.SimpleObjectProvider;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
-
 import reactor.core.publisher.Flux;
 import reactor.core.scheduler.Schedulers;
-
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The ways in which applications keep a request within one version of a service. */
 final class RoutingRules {
@@ -45,7 +43,9 @@ final class RoutingRules {
     private RoutingRules() {}
 
     private static List<ServiceInstance> keepWanted(List<ServiceInstance> all) {
-        return all.stream().filter(it -> it.getMetadata().get("group").equals(wanted)).toList();
+        return all.stream()
+                .filter(it -> it.getMetadata().get("group").equals(wanted))
+                .toList();
     }
 
     private static ServiceInstanceListSupplier discovery(ConfigurableApplicationContext context) {
@@ -88,8 +88,7 @@ final class RoutingRules {
 
     static class SpringsBalancer {
         @Bean
-        ReactorServiceInstanceLoadBalancer balancer(
-                ObjectProvider<ServiceInstanceListSupplier> supplier) {
+        ReactorServiceInstanceLoadBalancer balancer(ObjectProvider<ServiceInstanceListSupplier> supplier) {
             return new RoundRobinLoadBalancer(supplier, SERVICE);
         }
     }
@@ -118,9 +117,7 @@ final class RoutingRules {
             return new WeightedServiceInstanceListSupplier(discovery(context)) {
                 @Override
                 public Flux<List<ServiceInstance>> get() {
-                    return super.get()
-                            .map(RoutingRules::keepWanted)
-                            .subscribeOn(Schedulers.boundedElastic());
+                    return super.get().map(RoutingRules::keepWanted).subscribeOn(Schedulers.boundedElastic());
                 }
             };
         }
@@ -129,23 +126,20 @@ final class RoutingRules {
     static class OwnDiscoveryClient {
         @Bean
         ServiceInstanceListSupplier supplier(ConfigurableApplicationContext context) {
-            DiscoveryClient narrowing =
-                    new CompositeDiscoveryClient(List.of(context.getBean(DiscoveryClient.class))) {
-                        @Override
-                        public List<ServiceInstance> getInstances(String service) {
-                            return keepWanted(super.getInstances(service));
-                        }
-                    };
-            return new DiscoveryClientServiceInstanceListSupplier(
-                    narrowing, context.getEnvironment());
+            DiscoveryClient narrowing = new CompositeDiscoveryClient(List.of(context.getBean(DiscoveryClient.class))) {
+                @Override
+                public List<ServiceInstance> getInstances(String service) {
+                    return keepWanted(super.getInstances(service));
+                }
+            };
+            return new DiscoveryClientServiceInstanceListSupplier(narrowing, context.getEnvironment());
         }
     }
 
     static class SpringsBalancerWithPrivateSupplier {
         @Bean
         ReactorServiceInstanceLoadBalancer balancer(ServiceInstanceListSupplier supplier) {
-            return new RoundRobinLoadBalancer(
-                    new SimpleObjectProvider<>(narrow(supplier)), SERVICE);
+            return new RoundRobinLoadBalancer(new SimpleObjectProvider<>(narrow(supplier)), SERVICE);
         }
     }
 
@@ -161,23 +155,18 @@ final class RoutingRules {
         private final LoadBalancerClientFactory bypass;
 
         OwnFilters(LoadBalancerClientFactory real) {
-            bypass =
-                    new LoadBalancerClientFactory(new LoadBalancerClientsProperties()) {
-                        @Override
-                        public <T> T getInstance(String service, Class<T> type) {
-                            return type.cast(
-                                    new OwnBalancer()
-                                            .balancer(
-                                                    real.getInstance(
-                                                            service,
-                                                            ServiceInstanceListSupplier.class)));
-                        }
+            bypass = new LoadBalancerClientFactory(new LoadBalancerClientsProperties()) {
+                @Override
+                public <T> T getInstance(String service, Class<T> type) {
+                    return type.cast(
+                            new OwnBalancer().balancer(real.getInstance(service, ServiceInstanceListSupplier.class)));
+                }
 
-                        @Override
-                        public <T> Map<String, T> getInstances(String service, Class<T> type) {
-                            return real.getInstances(service, type);
-                        }
-                    };
+                @Override
+                public <T> Map<String, T> getInstances(String service, Class<T> type) {
+                    return real.getInstances(service, type);
+                }
+            };
         }
 
         @Bean
@@ -192,8 +181,7 @@ final class RoutingRules {
 
         @Bean
         ReactiveLoadBalancerClientFilter ownGatewayFilter() {
-            return new ReactiveLoadBalancerClientFilter(
-                    bypass, new GatewayLoadBalancerProperties());
+            return new ReactiveLoadBalancerClientFilter(bypass, new GatewayLoadBalancerProperties());
         }
     }
 }

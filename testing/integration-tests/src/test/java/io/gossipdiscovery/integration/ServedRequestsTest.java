@@ -9,10 +9,18 @@ import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.metrics.CallReport;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
-
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -46,17 +54,6 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.ServerResponse;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.Socket;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-
 /** One application on Spring MVC and one on WebFlux. Each has controllers, and is a gateway too. */
 @Tag("slow")
 @Tag("boot3")
@@ -77,10 +74,7 @@ class ServedRequestsTest {
                 applications.start(
                         "mvc",
                         Mvc.class,
-                        with(
-                                common,
-                                "server.servlet.context-path=/app",
-                                "management.endpoints.web.base-path=/")));
+                        with(common, "server.servlet.context-path=/app", "management.endpoints.web.base-path=/")));
         all.put(
                 "flux",
                 applications.start(
@@ -89,11 +83,9 @@ class ServedRequestsTest {
                         Flux.class,
                         with(common, "spring.cloud.gateway.server.webflux.enabled=true")));
         all.keySet()
-                .forEach(
-                        it ->
-                                assertThat(counts(it).calls())
-                                        .as("requests of the warm-up")
-                                        .isZero());
+                .forEach(it -> assertThat(counts(it).calls())
+                        .as("requests of the warm-up")
+                        .isZero());
     }
 
     private static String[] with(String[] common, String... more) {
@@ -106,10 +98,7 @@ class ServedRequestsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
         mvc  | POST /payments/secret?secret | POST /payments/{id}: 500, IllegalStateException
         flux | POST /payments/secret?secret | POST /payments/{id}: 500, IllegalStateException
         mvc  | SECRET /payments/1           | /payments/{id}: 500, IllegalStateException
@@ -123,22 +112,19 @@ class ServedRequestsTest {
         mvc  | GET /secret.php              | GET /**: 404
         flux | GET /secret.php              | GET /**: 404
         """)
-    void aFailureIsCountedOnceAndKeepsNothingThatTheClientHasChosen(
-            String name, String request, String kind) throws IOException {
+    void aFailureIsCountedOnceAndKeepsNothingThatTheClientHasChosen(String name, String request, String kind)
+            throws IOException {
         long before = counts(name).calls();
         send(name, request, "X-Token: secret");
 
-        await().atMost(LIMIT)
-                .untilAsserted(
-                        () -> assertThat(failures(name)).anyMatch(it -> it.startsWith(kind)));
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(failures(name)).anyMatch(it -> it.startsWith(kind)));
         assertThat(failures(name).toString()).doesNotContainIgnoringCase("secret");
         assertThat(counts(name).calls()).isEqualTo(before + 1);
     }
 
     @ParameterizedTest
     @CsvSource({"mvc, /health", "flux, /actuator/health"})
-    void actuatorProbesAndLanesAreLeftOutAndAStreamIsNotTimed(String name, String health)
-            throws IOException {
+    void actuatorProbesAndLanesAreLeftOutAndAStreamIsNotTimed(String name, String health) throws IOException {
         CallCounts before = counts(name);
         assertThat(send(name, "GET " + health + "/readiness", "Accept: */*")).contains("status");
         assertThat(send(name, "GET /livez", "Accept: */*")).contains("UP");
@@ -188,12 +174,8 @@ class ServedRequestsTest {
         Socket socket = new Socket("127.0.0.1", Integer.parseInt(Applications.port(all.get(name))));
         String line = name.equals("mvc") ? request.replace(" ", " /app") : request;
         socket.getOutputStream()
-                .write(
-                        (line
-                                        + " HTTP/1.1\r\nHost: a\r\nConnection: close\r\n"
-                                        + header
-                                        + "\r\n\r\n")
-                                .getBytes(StandardCharsets.UTF_8));
+                .write((line + " HTTP/1.1\r\nHost: a\r\nConnection: close\r\n" + header + "\r\n\r\n")
+                        .getBytes(StandardCharsets.UTF_8));
         return socket;
     }
 
@@ -245,8 +227,10 @@ class ServedRequestsTest {
         @Bean
         ApplicationRunner warmUp(Environment environment) {
             String url = "http://127.0.0.1:${local.server.port}${server.servlet.context-path:}/ok";
-            return arguments ->
-                    URI.create(environment.resolvePlaceholders(url)).toURL().openStream().close();
+            return arguments -> URI.create(environment.resolvePlaceholders(url))
+                    .toURL()
+                    .openStream()
+                    .close();
         }
     }
 
@@ -297,7 +281,9 @@ class ServedRequestsTest {
 
         @Bean
         RouteLocator routes(RouteLocatorBuilder builder) {
-            return builder.routes().route(it -> it.path("/route/**").uri("lb://absent")).build();
+            return builder.routes()
+                    .route(it -> it.path("/route/**").uri("lb://absent"))
+                    .build();
         }
     }
 }

@@ -16,7 +16,8 @@ import org.springframework.web.bind.annotation.RestController;
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 class ShopApplication {
-    @Autowired private Environment environment;
+    @Autowired
+    private Environment environment;
 
     /** Keeps this application from closing the connections of others in this JVM when it stops. */
     @Bean

@@ -10,7 +10,13 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,14 +26,6 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
-
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /** Which site the load balancer chooses, with each of its configurations. */
 class SiteSharesTest {
@@ -43,32 +41,27 @@ class SiteSharesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "adaptive, default",
-        "round-robin, default",
-        "adaptive, zone-preference",
-        "round-robin, zone-preference"
+    @CsvSource({"adaptive, default", "round-robin, default", "adaptive, zone-preference", "round-robin, zone-preference"
     })
     void callsLeaveOnlyASiteWithoutInstances(String choice, String mode) {
-        start(
-                "gossip.discovery.load-balancer.choice=" + choice,
-                "spring.cloud.loadbalancer.configurations=" + mode);
+        start("gossip.discovery.load-balancer.choice=" + choice, "spring.cloud.loadbalancer.configurations=" + mode);
         for (boolean hasIngress : List.of(false, true)) {
             for (int here = 0; here <= 2; here++) {
                 register("orders", here, hasIngress);
 
                 List<ServiceInstance> chosen = choose("orders");
 
-                List<ServiceInstance> near =
-                        chosen.stream().filter(it -> !ServiceInstances.isRemote(it)).toList();
-                assertThat(near)
-                        .as("%d here, ingress: %s", here, hasIngress)
-                        .hasSize(here == 0 ? 0 : CALLS);
+                List<ServiceInstance> near = chosen.stream()
+                        .filter(it -> !ServiceInstances.isRemote(it))
+                        .toList();
+                assertThat(near).as("%d here, ingress: %s", here, hasIngress).hasSize(here == 0 ? 0 : CALLS);
                 if (mode.equals("zone-preference")) {
                     assertThat(near).allMatch(it -> it.getMetadata().get("zone").equals("a"));
                 }
                 if (here == 0 && !hasIngress) {
-                    assertThat(Set.copyOf(chosen)).as("a zone there is not ours").hasSize(6);
+                    assertThat(Set.copyOf(chosen))
+                            .as("a zone there is not ours")
+                            .hasSize(6);
                 }
             }
         }
@@ -77,31 +70,16 @@ class SiteSharesTest {
     private void start(String... properties) {
         List<String> all = new ArrayList<>(List.of(properties));
         all.add("gossip.discovery.zone=a");
-        context =
-                applications.start(
-                        WebApplicationType.NONE,
-                        "caller",
-                        Application.class,
-                        all.toArray(String[]::new));
+        context = applications.start(WebApplicationType.NONE, "caller", Application.class, all.toArray(String[]::new));
         node = context.getBean(GossipNode.class).discovery();
         node.externalInstances()
-                .announce(
-                        new SiteLink(
-                                "eu",
-                                "us",
-                                0,
-                                SiteLink.State.LINKED,
-                                Instant.EPOCH,
-                                Duration.ZERO,
-                                ""));
+                .announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, ""));
     }
 
     /** Both sites have the zones a and b. */
     private void register(String service, int here, boolean hasIngress) {
         int there = hasIngress ? 1 : 6;
-        node.externalInstances().all().stream()
-                .map(Instance::key)
-                .forEach(node.externalInstances()::release);
+        node.externalInstances().all().stream().map(Instance::key).forEach(node.externalInstances()::release);
         for (int i = 1; i <= there; i++) {
             node.externalInstances()
                     .register(
@@ -119,13 +97,11 @@ class SiteSharesTest {
         }
         await().atMost(Duration.ofSeconds(30))
                 .pollInterval(Duration.ofMillis(5))
-                .until(
-                        () ->
-                                Stream.of(service, service + "--us")
-                                        .flatMap(it -> node.catalog().all(it).stream())
-                                        .map(CatalogEntry::instance)
-                                        .toList()
-                                        .equals(node.externalInstances().all()));
+                .until(() -> Stream.of(service, service + "--us")
+                        .flatMap(it -> node.catalog().all(it).stream())
+                        .map(CatalogEntry::instance)
+                        .toList()
+                        .equals(node.externalInstances().all()));
     }
 
     private List<ServiceInstance> choose(String service) {

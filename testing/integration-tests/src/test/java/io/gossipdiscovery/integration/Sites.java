@@ -6,7 +6,6 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
-
 import java.time.Duration;
 import java.time.Instant;
 
@@ -22,22 +21,11 @@ final class Sites {
     static void importIngress(GossipDiscovery node, String site, int order, Instance ingress) {
         Instance imported = ingress.withRemote(new Instance.Remote(site, true, true, 1));
         node.externalInstances()
-                .announce(
-                        new SiteLink(
-                                "home",
-                                site,
-                                order,
-                                SiteLink.State.LINKED,
-                                Instant.EPOCH,
-                                Duration.ZERO,
-                                ""));
+                .announce(new SiteLink("home", site, order, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, ""));
         node.externalInstances().register(imported, ExternalState.ELSEWHERE);
         await().atMost(Http.LIMIT)
                 .pollInterval(Duration.ofMillis(2))
-                .until(
-                        () ->
-                                node.select(imported.qualifiedService())
-                                        .instances()
-                                        .contains(imported));
+                .until(() ->
+                        node.select(imported.qualifiedService()).instances().contains(imported));
     }
 }

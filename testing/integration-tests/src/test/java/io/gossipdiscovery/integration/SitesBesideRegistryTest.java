@@ -10,7 +10,12 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
@@ -23,23 +28,15 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-import java.io.IOException;
-import java.net.Socket;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-
 /** An application that still reads another registry, in a site that fails over. */
 class SitesBesideRegistryTest {
     private final Applications applications = new Applications();
-    private final ConfigurableApplicationContext context =
-            applications.start(
-                    WebApplicationType.NONE,
-                    "caller",
-                    Application.class,
-                    "spring.cloud.discovery.reactive.enabled=false",
-                    "spring.cloud.loadbalancer.cache.enabled=false");
+    private final ConfigurableApplicationContext context = applications.start(
+            WebApplicationType.NONE,
+            "caller",
+            Application.class,
+            "spring.cloud.discovery.reactive.enabled=false",
+            "spring.cloud.loadbalancer.cache.enabled=false");
     private final GossipDiscovery node = context.getBean(GossipNode.class).discovery();
     private final OldRegistry old = context.getBean(OldRegistry.class);
 
@@ -51,19 +48,10 @@ class SitesBesideRegistryTest {
     @Test
     void anotherSiteGetsCallsOnlyIfNeitherRegistryHasAWorkingInstance() {
         node.externalInstances()
-                .announce(
-                        new SiteLink(
-                                "eu",
-                                "us",
-                                0,
-                                SiteLink.State.LINKED,
-                                Instant.EPOCH,
-                                Duration.ZERO,
-                                ""));
-        register(
-                Instance.of("orders", "far", "127.0.0.1", 1)
-                        .withMetadata(Map.of("gossip-id", "x"))
-                        .withRemote(new Instance.Remote("us", true, true, 9)));
+                .announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, ""));
+        register(Instance.of("orders", "far", "127.0.0.1", 1)
+                .withMetadata(Map.of("gossip-id", "x"))
+                .withRemote(new Instance.Remote("us", true, true, 9)));
         assertThat(ids("orders")).containsExactly("far--us");
 
         old.instances = List.of(their("old", 1)); // at the same address, but no twin
@@ -84,18 +72,8 @@ class SitesBesideRegistryTest {
     @Test
     void callsFailoverIfTheOtherRegistryTakesOutTheLastInstance() {
         node.externalInstances()
-                .announce(
-                        new SiteLink(
-                                "eu",
-                                "us",
-                                0,
-                                SiteLink.State.LINKED,
-                                Instant.EPOCH,
-                                Duration.ZERO,
-                                ""));
-        register(
-                Instance.of("orders", "far", "127.0.0.1", 1)
-                        .withRemote(new Instance.Remote("us", true, true, 0)));
+                .announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, ""));
+        register(Instance.of("orders", "far", "127.0.0.1", 1).withRemote(new Instance.Remote("us", true, true, 0)));
         Map<String, String> id = Map.of("gossip-id", "x");
         register(Instance.of("orders", "near", "127.0.0.1", 2).withMetadata(id));
         old.instances = List.of(new DefaultServiceInstance("twin", "orders", "host", 2, false, id));
@@ -113,13 +91,13 @@ class SitesBesideRegistryTest {
         try (Backend oldVersion = Backend.plain();
                 Backend newVersion = Backend.plain()) {
             old.instances = List.of(their("old", oldVersion.refusingPort()));
-            node.register(
-                    Instance.of("orders", "new", "127.0.0.1", newVersion.port())
-                            .withMetadata(Map.of("gossip-id", "x"))
-                            .withStatus(InstanceStatus.STARTING));
+            node.register(Instance.of("orders", "new", "127.0.0.1", newVersion.port())
+                    .withMetadata(Map.of("gossip-id", "x"))
+                    .withStatus(InstanceStatus.STARTING));
             await().atMost(Http.LIMIT).until(() -> !node.catalog().all("orders").isEmpty());
             node.register(node.registered().get(0).withStatus(InstanceStatus.UP));
-            await().atMost(Http.LIMIT).until(() -> !node.select("orders").instances().isEmpty());
+            await().atMost(Http.LIMIT)
+                    .until(() -> !node.select("orders").instances().isEmpty());
             assertThat(balancer.choose("orders").getInstanceId()).isEqualTo("old");
 
             assertThatIOException().isThrownBy(() -> balancer.execute("orders", this::connect));

@@ -3,11 +3,9 @@ package io.gossipdiscovery.integration;
 import static io.gossipdiscovery.integration.Callers.SERVICE;
 
 import com.sun.net.httpserver.HttpServer;
-
 import io.gossipdiscovery.GossipConfig;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.model.Instance;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -26,25 +24,21 @@ final class StoreProcess {
         var answers = Executors.newSingleThreadScheduledExecutor();
         HttpServer server = HttpServer.create(new InetSocketAddress(host, 0), 0);
         server.setExecutor(Executors.newCachedThreadPool());
-        server.createContext(
-                "/",
-                exchange -> {
-                    String body =
-                            new String(
-                                    exchange.getRequestBody().readAllBytes(),
-                                    StandardCharsets.UTF_8);
-                    System.out.println(exchange.getRequestMethod() + " " + body);
-                    answers.schedule(
-                            () -> {
-                                exchange.sendResponseHeaders(200, -1);
-                                exchange.close();
-                                return null;
-                            },
-                            ANSWER_MILLIS,
-                            TimeUnit.MILLISECONDS);
-                });
+        server.createContext("/", exchange -> {
+            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            System.out.println(exchange.getRequestMethod() + " " + body);
+            answers.schedule(
+                    () -> {
+                        exchange.sendResponseHeaders(200, -1);
+                        exchange.close();
+                        return null;
+                    },
+                    ANSWER_MILLIS,
+                    TimeUnit.MILLISECONDS);
+        });
         server.start();
-        GossipDiscovery.start(GossipConfig.builder().bind(host, 0).seeds(arguments[1]).build())
+        GossipDiscovery.start(
+                        GossipConfig.builder().bind(host, 0).seeds(arguments[1]).build())
                 .register(Instance.of(SERVICE, host, host, server.getAddress().getPort()));
         System.in.readAllBytes();
         Runtime.getRuntime().halt(0);

@@ -2,7 +2,6 @@ package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.Callers.SERVICE;
 import static io.gossipdiscovery.integration.Http.LIMIT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,13 +10,6 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +18,11 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Which calls of each client and gateway are repeated after a real read timeout. */
 @Tag("release")
@@ -85,15 +82,10 @@ class TimeoutRetryTest {
         }
     }
 
-    private static Map<String, CompletableFuture<Boolean>> callWithEach(
-            String method, String body) {
+    private static Map<String, CompletableFuture<Boolean>> callWithEach(String method, String body) {
         Map<String, CompletableFuture<Boolean>> calls = new TreeMap<>();
-        callers.byName.forEach(
-                (name, it) ->
-                        calls.put(
-                                name,
-                                CompletableFuture.supplyAsync(
-                                        () -> it.succeeds("http", method, body), THREADS)));
+        callers.byName.forEach((name, it) ->
+                calls.put(name, CompletableFuture.supplyAsync(() -> it.succeeds("http", method, body), THREADS)));
         return calls;
     }
 
@@ -106,9 +98,7 @@ class TimeoutRetryTest {
             node.externalInstances()
                     .register(
                             instance(backend),
-                            state == InstanceState.UP
-                                    ? ExternalState.ELSEWHERE
-                                    : ExternalState.UNREACHABLE);
+                            state == InstanceState.UP ? ExternalState.ELSEWHERE : ExternalState.UNREACHABLE);
             await().atMost(LIMIT).until(() -> states(node, backend).contains(state));
         }
     }

@@ -7,7 +7,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.network.Event.Kind;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -44,8 +43,7 @@ final class Agent {
     private final String[] seeds;
     private final LinkedBlockingQueue<String> output = new LinkedBlockingQueue<>();
     private final ConcurrentMap<Integer, Started> nodes = new ConcurrentHashMap<>();
-    private final ConcurrentMap<Integer, CompletableFuture<Void>> leaving =
-            new ConcurrentHashMap<>();
+    private final ConcurrentMap<Integer, CompletableFuture<Void>> leaving = new ConcurrentHashMap<>();
 
     private Agent(String[] seeds) {
         this.seeds = seeds;
@@ -63,8 +61,7 @@ final class Agent {
         Thread printer = new Thread(agent::print, "printer");
         printer.setDaemon(true);
         printer.start();
-        BufferedReader commands =
-                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = commands.readLine(); line != null; line = commands.readLine()) {
             agent.run(line.split(" "));
         }
@@ -94,10 +91,9 @@ final class Agent {
 
     /** Each node starts on a thread of its own. Returns when all have started. */
     private void startAtOnce(int first, int count) {
-        CompletableFuture<?>[] starts =
-                IntStream.range(first, first + count)
-                        .mapToObj(node -> runAsync(() -> start(node), r -> new Thread(r).start()))
-                        .toArray(CompletableFuture[]::new);
+        CompletableFuture<?>[] starts = IntStream.range(first, first + count)
+                .mapToObj(node -> runAsync(() -> start(node), r -> new Thread(r).start()))
+                .toArray(CompletableFuture[]::new);
         CompletableFuture.allOf(starts).join();
     }
 

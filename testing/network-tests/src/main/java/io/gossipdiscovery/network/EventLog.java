@@ -1,9 +1,6 @@
 package io.gossipdiscovery.network;
 
 import io.gossipdiscovery.network.Event.Kind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -13,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All events of a cluster in the order in which they were read, and the latest status that each
@@ -128,7 +126,8 @@ public final class EventLog {
     /** Returns whether all nodes have removed that generation of a member. */
     public synchronized boolean isRemoved(Collection<Integer> nodes, int member, long generation) {
         return statuses(nodes, member)
-                .noneMatch(e -> e == null || e.generation() == generation && !e.kind().isRemoval());
+                .noneMatch(e ->
+                        e == null || e.generation() == generation && !e.kind().isRemoval());
     }
 
     /** Returns whether the nodes of two groups have removed each other. */
@@ -140,15 +139,12 @@ public final class EventLog {
     /** Returns whether all nodes consider that generation of a member at least suspect. */
     synchronized boolean isAvoided(Collection<Integer> nodes, int member, long generation) {
         return statuses(nodes, member)
-                .noneMatch(
-                        e -> e == null || e.generation() == generation && e.kind() == Kind.ALIVE);
+                .noneMatch(e -> e == null || e.generation() == generation && e.kind() == Kind.ALIVE);
     }
 
     private boolean isAlive(int node, int member) {
         Event status = statuses[node][member];
-        return status != null
-                && status.kind() == Kind.ALIVE
-                && status.generation() == generations[member];
+        return status != null && status.kind() == Kind.ALIVE && status.generation() == generations[member];
     }
 
     private Stream<@Nullable Event> statuses(Collection<Integer> nodes, int member) {
@@ -157,7 +153,6 @@ public final class EventLog {
 
     private static Stream<int[]> pairs(Collection<Integer> nodes, Collection<Integer> members) {
         return nodes.stream()
-                .flatMap(
-                        n -> members.stream().filter(m -> !m.equals(n)).map(m -> new int[] {n, m}));
+                .flatMap(n -> members.stream().filter(m -> !m.equals(n)).map(m -> new int[] {n, m}));
     }
 }

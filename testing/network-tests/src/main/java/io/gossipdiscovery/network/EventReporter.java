@@ -4,10 +4,8 @@ import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.network.Event.Kind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Turns what a node learns about other members into events. Runs on the event loop. */
 final class EventReporter implements MemberListener {
@@ -36,8 +34,7 @@ final class EventReporter implements MemberListener {
         if (same == null || same.status() != after.status()) {
             report(kind(after.status()), after);
         }
-        if (after.metadata().isPresent()
-                && (same == null || !same.metadata().equals(after.metadata()))) {
+        if (after.metadata().isPresent() && (same == null || !same.metadata().equals(after.metadata()))) {
             report(Kind.METADATA, after);
         }
     }

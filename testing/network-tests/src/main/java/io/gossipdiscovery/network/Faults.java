@@ -1,7 +1,6 @@
 package io.gossipdiscovery.network;
 
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -14,8 +13,7 @@ import java.util.stream.Collectors;
 public final class Faults {
     private static final String TABLE = "table ip faults";
     private static final String CHAIN = "ip faults input";
-    private static final String REFUSE =
-            "tcp flags & (syn | ack) == syn counter reject with tcp reset";
+    private static final String REFUSE = "tcp flags & (syn | ack) == syn counter reject with tcp reset";
 
     private static final Pattern COUNTER = Pattern.compile("counter packets (\\d+)");
 

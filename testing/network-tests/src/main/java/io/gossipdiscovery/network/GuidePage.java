@@ -16,9 +16,7 @@ import java.util.stream.Stream;
 public final class GuidePage {
     /** A marker, its block, and the sample output if that follows directly. */
     private static final Pattern BLOCK =
-            Pattern.compile(
-                    "<!-- test: ([^\n]+) -->\n```\\w+\n(.*?)```\n(?:\n```text\n(.*?)```)?",
-                    Pattern.DOTALL);
+            Pattern.compile("<!-- test: ([^\n]+) -->\n```\\w+\n(.*?)```\n(?:\n```text\n(.*?)```)?", Pattern.DOTALL);
 
     /** What differs between runs: times, durations, generated ids and those of keys. */
     private static final Pattern VARIABLE =
@@ -37,14 +35,12 @@ public final class GuidePage {
         public void assertSampleIsIn(String output) {
             List<String> lines = output.lines().map(GuidePage::normalize).toList();
             for (String expected : sample.lines().filter(it -> !it.isBlank()).toList()) {
-                String pattern =
-                        Stream.of(normalize(expected).split(" ?\\.{3} ?", -1))
-                                .map(Pattern::quote)
-                                .collect(Collectors.joining(".*"));
+                String pattern = Stream.of(normalize(expected).split(" ?\\.{3} ?", -1))
+                        .map(Pattern::quote)
+                        .collect(Collectors.joining(".*"));
                 if (lines.stream().noneMatch(line -> line.matches(pattern))) {
                     throw new AssertionError(
-                            "The guide shows '%s', but%n%sprinted:%n%s"
-                                    .formatted(expected, text, output));
+                            "The guide shows '%s', but%n%sprinted:%n%s".formatted(expected, text, output));
                 }
             }
         }
@@ -53,12 +49,11 @@ public final class GuidePage {
     public GuidePage(String file, Class<?> test) {
         try {
             String name = test.getSimpleName();
-            blocks =
-                    BLOCK.matcher(Files.readString(Path.of("../../docs/guide", file)))
-                            .results()
-                            .filter(it -> List.of(it.group(1).split(", ")).contains(name))
-                            .map(it -> new Block(it.group(2), Objects.toString(it.group(3), "")))
-                            .toList();
+            blocks = BLOCK.matcher(Files.readString(Path.of("../../docs/guide", file)))
+                    .results()
+                    .filter(it -> List.of(it.group(1).split(", ")).contains(name))
+                    .map(it -> new Block(it.group(2), Objects.toString(it.group(3), "")))
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -66,19 +61,20 @@ public final class GuidePage {
 
     /** Returns the first block that contains a text, and counts it as used. */
     public Block block(String part) {
-        Block block =
-                blocks.stream()
-                        .filter(it -> it.text.contains(part))
-                        .findFirst()
-                        .orElseThrow(() -> new AssertionError("No block contains: " + part));
+        Block block = blocks.stream()
+                .filter(it -> it.text.contains(part))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("No block contains: " + part));
         used.add(block);
         return block;
     }
 
     /** Fails if the page names the test above a block that the test has not asked for. */
     public void assertAllBlocksUsed() {
-        List<String> unused =
-                blocks.stream().filter(it -> !used.contains(it)).map(Block::text).toList();
+        List<String> unused = blocks.stream()
+                .filter(it -> !used.contains(it))
+                .map(Block::text)
+                .toList();
         if (!unused.isEmpty()) {
             throw new AssertionError("These blocks were not run:\n" + String.join("\n", unused));
         }

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.network;
 
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,8 +24,7 @@ public final class Namespace implements AutoCloseable {
     private static final String READY = "ready";
 
     /** Uses every kind of rule that {@link Faults} needs, to check that this kernel has them. */
-    private static final String EXAMPLE_RULES =
-            """
+    private static final String EXAMPLE_RULES = """
             table ip example {
               chain input {
                 type filter hook input priority 0; policy accept;
@@ -51,14 +49,12 @@ public final class Namespace implements AutoCloseable {
      * nothing if it lacks nothing.
      */
     public static Optional<String> missing() {
-        List<String> tools =
-                Stream.of("unshare", "nsenter", "ip", "nft")
-                        .filter(tool -> ChildProcess.find(tool).isEmpty())
-                        .toList();
+        List<String> tools = Stream.of("unshare", "nsenter", "ip", "nft")
+                .filter(tool -> ChildProcess.find(tool).isEmpty())
+                .toList();
         if (!tools.isEmpty()) {
             return Optional.of(
-                    String.join(", ", tools)
-                            + " not installed (Debian packages: util-linux, iproute2, nftables)");
+                    String.join(", ", tools) + " not installed (Debian packages: util-linux, iproute2, nftables)");
         }
         try (Namespace namespace = open()) {
             namespace.runOrFail(EXAMPLE_RULES, List.of(ChildProcess.tool("nft"), "-f", "-"));
@@ -82,8 +78,7 @@ public final class Namespace implements AutoCloseable {
             }
             command.addAll(List.of("sh", "-c", "echo " + READY + "; exec cat >/dev/null"));
             try {
-                return new Namespace(ChildProcess.startAndAwait(command, READY), hasUserNamespace)
-                        .startLoopback();
+                return new Namespace(ChildProcess.startAndAwait(command, READY), hasUserNamespace).startLoopback();
             } catch (IllegalStateException e) {
                 errors.add(String.valueOf(e.getMessage()));
             }
@@ -94,14 +89,8 @@ public final class Namespace implements AutoCloseable {
     /** Creates a namespace that this one can connect to with a pair of virtual devices. */
     public Namespace openNeighbor() {
         List<String> command =
-                List.of(
-                        ChildProcess.tool("unshare"),
-                        "--net",
-                        "sh",
-                        "-c",
-                        "echo " + READY + "; exec cat >/dev/null");
-        return new Namespace(ChildProcess.startAndAwait(inside(command), READY), hasUserNamespace)
-                .startLoopback();
+                List.of(ChildProcess.tool("unshare"), "--net", "sh", "-c", "echo " + READY + "; exec cat >/dev/null");
+        return new Namespace(ChildProcess.startAndAwait(inside(command), READY), hasUserNamespace).startLoopback();
     }
 
     /** Returns the process id by which the command {@code ip} knows this namespace. */

@@ -2,7 +2,6 @@ package io.gossipdiscovery.network;
 
 import io.gossipdiscovery.network.Event.Kind;
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -90,8 +89,9 @@ public final class RealCluster implements AutoCloseable {
     }
 
     ChildProcess startProcess(int nodes, List<Integer> seeds) {
-        List<String> addresses =
-                seeds.stream().map(seed -> Addresses.host(seed) + ":" + Addresses.PORT).toList();
+        List<String> addresses = seeds.stream()
+                .map(seed -> Addresses.host(seed) + ":" + Addresses.PORT)
+                .toList();
         int heap = BASE_HEAP_MEGABYTES + nodes * HEAP_MEGABYTES_PER_NODE;
         return startProcess(Agent.class, heap, addresses, line -> log.add(Event.parse(line)));
     }
@@ -128,8 +128,7 @@ public final class RealCluster implements AutoCloseable {
 
     /** Returns the JVM in which a node runs. */
     public ChildProcess processOf(int node) {
-        return Objects.requireNonNull(
-                processesByNode.get(node), () -> "Node " + node + " was not started");
+        return Objects.requireNonNull(processesByNode.get(node), () -> "Node " + node + " was not started");
     }
 
     /** Kills the JVM of a node. Returns the time just before. */
@@ -149,10 +148,7 @@ public final class RealCluster implements AutoCloseable {
     }
 
     public void awaitAllAlive(Collection<Integer> nodes) {
-        await(
-                "all nodes are alive for each other",
-                () -> log.areAllAlive(nodes),
-                () -> notAlive(nodes));
+        await("all nodes are alive for each other", () -> log.areAllAlive(nodes), () -> notAlive(nodes));
     }
 
     /** Waits until all other nodes have removed that generation of a member. */
@@ -193,8 +189,7 @@ public final class RealCluster implements AutoCloseable {
         long deadline = System.nanoTime() + LIMIT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError(
-                        "Not within " + LIMIT + ": " + expected + ". Actual: " + actual.get());
+                throw new AssertionError("Not within " + LIMIT + ": " + expected + ". Actual: " + actual.get());
             }
             pause(POLL_INTERVAL);
         }
@@ -224,10 +219,7 @@ public final class RealCluster implements AutoCloseable {
 
     private Map<Integer, String> statuses(Collection<Integer> nodes, int member) {
         return nodes.stream()
-                .collect(
-                        Collectors.toMap(
-                                Function.identity(),
-                                node -> String.valueOf(log.status(node, member))));
+                .collect(Collectors.toMap(Function.identity(), node -> String.valueOf(log.status(node, member))));
     }
 
     @Override

@@ -5,12 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.network.sites.Sites;
 import io.gossipdiscovery.processes.ChildProcess;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +12,10 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A node that listens on 0.0.0.0, in networks that look like those of common platforms. Its device
@@ -36,9 +34,7 @@ class AddressChoiceIT {
     @BeforeEach
     void connect(@TempDir Path folder) throws IOException {
         hosts = Files.writeString(folder.resolve("hosts"), "");
-        Files.writeString(
-                folder.resolve("key"),
-                Base64.getEncoder().encodeToString(SecureRandom.getSeed(32)));
+        Files.writeString(folder.resolve("key"), Base64.getEncoder().encodeToString(SecureRandom.getSeed(32)));
         ip(
                 node,
                 "link add other type veth peer name nowhere",
@@ -129,9 +125,7 @@ class AddressChoiceIT {
     @Test
     void aNodeKeepsItsAddressFamilyIfTheSeedNameHasBoth() throws IOException {
         ip(node, "address add 10.1.0.2/24 dev cluster", "address add fd00::2/64 dev cluster nodad");
-        Files.writeString(
-                hosts,
-                "10.1.0.1 seed.test\n10.1.0.2 seed.test\nfd00::1 seed.test\nfd00::2 seed.test\n");
+        Files.writeString(hosts, "10.1.0.1 seed.test\n10.1.0.2 seed.test\nfd00::1 seed.test\nfd00::2 seed.test\n");
 
         startNode("--seed=seed.test");
         startPeer("0.0.0.0", "--seed=seed.test");
@@ -154,10 +148,7 @@ class AddressChoiceIT {
 
     @Test
     void aNodeWithoutSeedsLearnsItsAddressFamilyFromItsFirstPeer() {
-        ip(
-                node,
-                "address add 198.51.100.2/24 dev other",
-                "address add fd00::2/64 dev cluster nodad");
+        ip(node, "address add 198.51.100.2/24 dev other", "address add fd00::2/64 dev cluster nodad");
         startNode();
         awaitLog("Node 198.51.100.2:7946 started");
 
@@ -175,8 +166,7 @@ class AddressChoiceIT {
         startPeer("10.1.0.1", "--seed=10.1.0.1");
 
         awaitLog("Found no other node of cluster 'default' yet");
-        assertThat(log)
-                .contains("Port 7946 is in use on this machine, so this node listens on 7947");
+        assertThat(log).contains("Port 7946 is in use on this machine, so this node listens on 7947");
     }
 
     private void addPublicAndPrivateNetwork() {
@@ -199,23 +189,19 @@ class AddressChoiceIT {
     private void start(Namespace namespace, List<String> arguments, String... options) {
         List<String> command = gossip(arguments);
         command.addAll(List.of(options));
-        agents.add(
-                ChildProcess.startGuarded(
-                        namespace.inside(command), line -> log.append(line + "\n")));
+        agents.add(ChildProcess.startGuarded(namespace.inside(command), line -> log.append(line + "\n")));
     }
 
     private List<String> gossip(List<String> arguments) {
-        List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                ChildProcess.java(),
-                                "-Xmx64m",
-                                "-XX:TieredStopAtLevel=1",
-                                "-XX:+UseSerialGC",
-                                "-Djdk.net.hosts.file=" + hosts,
-                                "-Dsun.net.inetaddr.negative.ttl=0",
-                                "-jar",
-                                Sites.JAR.toAbsolutePath().toString()));
+        List<String> command = new ArrayList<>(List.of(
+                ChildProcess.java(),
+                "-Xmx64m",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Djdk.net.hosts.file=" + hosts,
+                "-Dsun.net.inetaddr.negative.ttl=0",
+                "-jar",
+                Sites.JAR.toAbsolutePath().toString()));
         command.addAll(arguments);
         command.add("--key-file=" + hosts.resolveSibling("key"));
         return command;
@@ -226,27 +212,19 @@ class AddressChoiceIT {
     }
 
     private void awaitInstanceAt(String peerHost, String host) {
-        List<String> services =
-                peer.inside(
-                        gossip(List.of("services", "web", "--seed=" + Address.of(peerHost, 7946))));
+        List<String> services = peer.inside(gossip(List.of("services", "web", "--seed=" + Address.of(peerHost, 7946))));
         String address = Address.of(host, 7946).toString();
         RealCluster.await(
                 "the peer calls web at " + address,
-                () ->
-                        ChildProcess.run("", services)
-                                .output()
-                                .lines()
-                                .anyMatch(
-                                        it ->
-                                                it.startsWith("web")
-                                                        && it.split(" +")[2].equals(address)
-                                                        && it.endsWith("yes")),
+                () -> ChildProcess.run("", services)
+                        .output()
+                        .lines()
+                        .anyMatch(
+                                it -> it.startsWith("web") && it.split(" +")[2].equals(address) && it.endsWith("yes")),
                 () -> ChildProcess.run("", services).output() + log);
     }
 
     private static void ip(Namespace namespace, String... commands) {
-        namespace.runOrFail(
-                String.join("\n", commands) + "\n",
-                List.of(ChildProcess.tool("ip"), "-batch", "-"));
+        namespace.runOrFail(String.join("\n", commands) + "\n", List.of(ChildProcess.tool("ip"), "-batch", "-"));
     }
 }

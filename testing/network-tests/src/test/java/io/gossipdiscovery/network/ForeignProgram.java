@@ -1,7 +1,6 @@
 package io.gossipdiscovery.network;
 
 import com.sun.net.httpserver.HttpServer;
-
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -33,12 +32,10 @@ final class ForeignProgram {
     public static void main(String[] args) throws IOException {
         InetAddress self = InetAddress.getByName(Addresses.host(Integer.parseInt(args[0])));
         HttpServer server = HttpServer.create(new InetSocketAddress(self, Addresses.PORT), 0);
-        server.createContext(
-                "/",
-                exchange -> {
-                    exchange.sendResponseHeaders(404, -1);
-                    exchange.close();
-                });
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(404, -1);
+            exchange.close();
+        });
         server.start();
         System.out.println("started");
         ForeignProgram program = new ForeignProgram(self, new Random(Long.parseLong(args[2])));

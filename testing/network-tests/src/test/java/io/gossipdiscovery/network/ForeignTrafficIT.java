@@ -1,20 +1,17 @@
 package io.gossipdiscovery.network;
 
 import static io.gossipdiscovery.network.TestCluster.NODES;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.Event.Kind;
 import io.gossipdiscovery.processes.ChildProcess;
-
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Another program uses a port of the cluster and sends packets to the nodes. */
 @RequiresNamespaces
@@ -23,7 +20,8 @@ class ForeignTrafficIT {
     private static final int NEW_NODE = NODES + 1;
     private static final int ROUNDS = 3;
 
-    @RegisterExtension final TestCluster cluster = new TestCluster();
+    @RegisterExtension
+    final TestCluster cluster = new TestCluster();
 
     private final BlockingQueue<String> output = new LinkedBlockingQueue<>();
 
@@ -55,8 +53,7 @@ class ForeignTrafficIT {
         long seed = Long.getLong("sim.seed", 1);
         System.out.println("Seed of the random bytes: " + seed);
         List<String> arguments = List.of("" + FOREIGN, "" + NODES, "" + seed);
-        ChildProcess program =
-                cluster.nodes().startProgram(ForeignProgram.class, arguments, output::add);
+        ChildProcess program = cluster.nodes().startProgram(ForeignProgram.class, arguments, output::add);
         assertThat(nextLine()).isEqualTo("started");
         return program;
     }

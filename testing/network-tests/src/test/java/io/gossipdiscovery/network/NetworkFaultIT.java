@@ -2,20 +2,20 @@ package io.gossipdiscovery.network;
 
 import static io.gossipdiscovery.network.TestCluster.NODES;
 
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.time.Duration;
-import java.util.List;
 
 /** The network loses packets or separates the cluster into halves. */
 @RequiresNamespaces
 class NetworkFaultIT {
     private static final Duration TIME = Duration.ofSeconds(20);
 
-    @RegisterExtension final TestCluster cluster = new TestCluster();
+    @RegisterExtension
+    final TestCluster cluster = new TestCluster();
 
     @ParameterizedTest
     @ValueSource(ints = {10, 20, 30})

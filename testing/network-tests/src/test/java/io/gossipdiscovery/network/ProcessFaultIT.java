@@ -1,20 +1,19 @@
 package io.gossipdiscovery.network;
 
 import static io.gossipdiscovery.network.TestCluster.FAULTY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.time.Duration;
-
 /** Processes are killed, frozen and stopped. */
 @RequiresNamespaces
 class ProcessFaultIT {
-    @RegisterExtension final TestCluster cluster = new TestCluster();
+    @RegisterExtension
+    final TestCluster cluster = new TestCluster();
 
     @Test
     void aKilledNodeIsRemovedAndCanStartAgain() {

@@ -2,18 +2,16 @@ package io.gossipdiscovery.network;
 
 import io.gossipdiscovery.network.sites.Wan;
 import io.gossipdiscovery.processes.ChildProcess;
-
-import org.junit.jupiter.api.extension.ConditionEvaluationResult;
-import org.junit.jupiter.api.extension.ExecutionCondition;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.extension.ExtensionContext;
-
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Skips a test class and prints a warning if this machine cannot create network namespaces. */
 @Target(ElementType.TYPE)
@@ -32,8 +30,7 @@ public @interface RequiresNamespaces {
 
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-            RequiresNamespaces needs =
-                    context.getRequiredTestClass().getAnnotation(RequiresNamespaces.class);
+            RequiresNamespaces needs = context.getRequiredTestClass().getAnnotation(RequiresNamespaces.class);
             Optional<String> missing = MISSING.or(() -> missing(needs));
             if (missing.isEmpty()) {
                 return ConditionEvaluationResult.enabled("Network namespaces work");

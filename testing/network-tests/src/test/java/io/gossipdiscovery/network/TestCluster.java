@@ -2,12 +2,11 @@ package io.gossipdiscovery.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
-
-import java.time.Duration;
-import java.util.List;
 
 /** Starts twelve nodes for each test and checks which of them were declared dead. */
 final class TestCluster implements BeforeEachCallback, AfterEachCallback {
@@ -51,9 +50,7 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
     void pauseWithFaults(Duration time) {
         RealCluster.pause(time);
         RealCluster.await(
-                "each fault has matched packets",
-                () -> faults().lowestCounter() > 0,
-                faults()::lowestCounter);
+                "each fault has matched packets", () -> faults().lowestCounter() > 0, faults()::lowestCounter);
     }
 
     /** Removes all network faults and waits until all nodes know each other again. */

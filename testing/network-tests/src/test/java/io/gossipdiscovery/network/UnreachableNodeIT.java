@@ -2,12 +2,11 @@ package io.gossipdiscovery.network;
 
 import static io.gossipdiscovery.network.TestCluster.FAULTY;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The network of one node is broken, completely or in part. */
 @RequiresNamespaces
@@ -17,7 +16,8 @@ class UnreachableNodeIT {
     /** Without packet loss, no probe would need TCP. */
     private static final int LOSS_PERCENT = 15;
 
-    @RegisterExtension final TestCluster cluster = new TestCluster();
+    @RegisterExtension
+    final TestCluster cluster = new TestCluster();
 
     @Test
     void aDisconnectedNodeIsRemovedOnceAndReturns() {

@@ -1,21 +1,18 @@
 package io.gossipdiscovery.platform;
 
 import static io.gossipdiscovery.platform.shop.Route.NEW_CONNECTIONS;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.GuidePage;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
-
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 
 /**
  * Follows kubernetes.md under load, with checkout and stock. The storefront calls checkout with a
@@ -24,20 +21,19 @@ import java.util.List;
 @ExtendWith(KubernetesExtension.class)
 @Tag("release")
 class AdoptionGuideIT {
-    private static final String WITH_STARTER =
-            "images: [{name: example/without-gossip, newName: example/orders}]\n";
+    private static final String WITH_STARTER = "images: [{name: example/without-gossip, newName: example/orders}]\n";
 
     private final GuidePage page = new GuidePage("kubernetes.md", AdoptionGuideIT.class);
 
-    @TempDir Path manifests;
+    @TempDir
+    Path manifests;
 
     @Test
     void theWayInAndTheWayBackLoseNoCall(Shop shop) throws IOException {
         Namespace namespace = shop.namespace();
         String storefront = shop.awaitStorefront();
         Files.copy(Path.of("src/test/resources/existing.yaml"), manifests.resolve("existing.yaml"));
-        FileSystemUtils.copyRecursively(
-                Namespace.MANIFESTS.resolve("gossip"), manifests.resolve("gossip"));
+        FileSystemUtils.copyRecursively(Namespace.MANIFESTS.resolve("gossip"), manifests.resolve("gossip"));
         List<String> stock = apply(shop, "");
         Traffic traffic = shop.call("checkout");
         traffic.awaitServedBy(stock);
@@ -60,15 +56,18 @@ class AdoptionGuideIT {
         traffic.awaitServedBy(apply(shop, ""));
         assertThat(namespace.stateOf("checkout", storefront)).isEqualTo("FALLBACK");
 
-        assertThat(traffic.stopAndAssertNoneFailed().on(NEW_CONNECTIONS).failed().list()).isEmpty();
+        assertThat(traffic.stopAndAssertNoneFailed()
+                        .on(NEW_CONNECTIONS)
+                        .failed()
+                        .list())
+                .isEmpty();
         namespace.kubectl("delete", "--kustomize", manifests.toString());
         page.assertAllBlocksUsed();
     }
 
     /** Rolls out the kustomization with these further lines, and returns the pods of stock. */
     private List<String> apply(Shop shop, String lines) throws IOException {
-        Files.writeString(
-                manifests.resolve("kustomization.yaml"), "resources: [existing.yaml]\n" + lines);
+        Files.writeString(manifests.resolve("kustomization.yaml"), "resources: [existing.yaml]\n" + lines);
         shop.cluster().shell(manifests, page.block("--kustomize").text());
         shop.namespace().awaitReady("app=checkout", 1);
         return shop.namespace().awaitReady("app=stock", 2);

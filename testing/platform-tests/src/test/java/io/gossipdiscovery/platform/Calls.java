@@ -1,13 +1,11 @@
 package io.gossipdiscovery.platform;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.platform.shop.Call;
 import io.gossipdiscovery.platform.shop.Route;
-
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -69,16 +67,13 @@ record Calls(List<Call> list) {
 
     /** Prints how many calls of each route belong to a part, such as the failed ones. */
     void print(String title, UnaryOperator<Calls> part) {
-        String figures =
-                Stream.of(Route.values())
-                        .map(
-                                route ->
-                                        "%s %d of %d"
-                                                .formatted(
-                                                        name(route),
-                                                        part.apply(on(route)).count(),
-                                                        on(route).count()))
-                        .collect(joining(", "));
+        String figures = Stream.of(Route.values())
+                .map(route -> "%s %d of %d"
+                        .formatted(
+                                name(route),
+                                part.apply(on(route)).count(),
+                                on(route).count()))
+                .collect(joining(", "));
         System.out.println("    " + title + ": " + figures);
     }
 

@@ -4,16 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.network.GuidePage;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the script of release.md with a bad and a good release, while the storefront calls. */
 @ExtendWith(KubernetesExtension.class)
@@ -22,7 +20,8 @@ class CanaryGuideIT {
 
     private final GuidePage page = new GuidePage("release.md", CanaryGuideIT.class);
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void aBadReleaseStopsAtItsFirstPodAndAGoodOneIsRolledOut(Shop shop) throws IOException {
@@ -31,17 +30,12 @@ class CanaryGuideIT {
                 """
             gossip() { java -jar "%s" "$@"; }
             gossip read-only-key --key-file cluster.key > read-only.key
-            """
-                                .formatted(
-                                        Path.of("../../extensions/cli/target/gossip.jar")
-                                                .toAbsolutePath())
+            """.formatted(Path.of("../../extensions/cli/target/gossip.jar").toAbsolutePath())
                         + page.block("gossip canary").text();
         List<String> before = shop.awaitOrders();
         Traffic traffic = shop.callOrders();
 
-        String bad =
-                script.replace("tag=2", "tag=bad")
-                        .replace("gossip canary", "gossip canary --timeout 75");
+        String bad = script.replace("tag=2", "tag=bad").replace("gossip canary", "gossip canary --timeout 75");
         assertThatThrownBy(() -> shop.cluster().shell(directory, bad))
                 .hasMessageContainingAll("orders bad has a higher error rate", "500");
         assertThat(shop.awaitOrders()).isEqualTo(before);

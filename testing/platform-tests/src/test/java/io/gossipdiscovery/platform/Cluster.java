@@ -1,11 +1,9 @@
 package io.gossipdiscovery.platform;
 
 import io.gossipdiscovery.processes.ChildProcess;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Kubernetes of the tests, with the image loaded: the one that {@code KUBECONFIG} names, or
@@ -13,8 +11,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param script does what {@code kubectl} cannot, see the README of this module
  */
-record Cluster(Command kubectl, Command script, @Nullable ChildProcess lab)
-        implements AutoCloseable {
+record Cluster(Command kubectl, Command script, @Nullable ChildProcess lab) implements AutoCloseable {
     private static final Command LAB = Lab.script("kubernetes");
 
     /** Skips the current test if there is no cluster, and the lab cannot run either. */
@@ -33,14 +30,7 @@ record Cluster(Command kubectl, Command script, @Nullable ChildProcess lab)
     /** Runs shell commands whose {@code kubectl} reaches this cluster, and returns their output. */
     String shell(Path directory, String commands) {
         Command env = lab == null ? Command.of("env") : LAB.with("run", "env");
-        return env.run(
-                "--chdir=" + directory.toAbsolutePath(),
-                "bash",
-                "-e",
-                "-o",
-                "pipefail",
-                "-c",
-                commands);
+        return env.run("--chdir=" + directory.toAbsolutePath(), "bash", "-e", "-o", "pipefail", "-c", commands);
     }
 
     private static boolean isGiven() {

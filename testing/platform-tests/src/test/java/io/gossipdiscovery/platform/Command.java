@@ -1,7 +1,6 @@
 package io.gossipdiscovery.platform;
 
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,9 +2,9 @@ package io.gossipdiscovery.platform;
 
 import static io.gossipdiscovery.platform.Waiting.await;
 import static io.gossipdiscovery.platform.shop.Route.GOSSIP;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -12,8 +12,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
-
-import java.util.List;
 
 /** Runs {@code compose.yaml}. The control is the name that Compose gives to the service. */
 @Tag("release")
@@ -24,7 +22,8 @@ class ComposeIT {
     /** The port that {@code compose.yaml} publishes. */
     private static final String STOREFRONT = "http://127.0.0.1:8080";
 
-    @AutoClose private static Engine engine;
+    @AutoClose
+    private static Engine engine;
 
     private Traffic traffic;
 
@@ -89,7 +88,10 @@ class ComposeIT {
 
     /** Returns the host names of the containers, which are the first 12 digits of their ids. */
     private static List<String> orders() {
-        return compose("ps", "--quiet", "orders").lines().map(id -> id.substring(0, 12)).toList();
+        return compose("ps", "--quiet", "orders")
+                .lines()
+                .map(id -> id.substring(0, 12))
+                .toList();
     }
 
     private static String compose(String... arguments) {

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.platform;
 
 import io.gossipdiscovery.processes.ChildProcess;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,8 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param program the command line for single containers
  * @param compose the command line of Compose
  */
-record Engine(Command host, String program, Command compose, @Nullable ChildProcess lab)
-        implements AutoCloseable {
+record Engine(
+        Command host,
+        String program,
+        Command compose,
+        @Nullable ChildProcess lab) implements AutoCloseable {
     private static final Command LAB = Lab.script("podman");
 
     /** Skips the current test if there is no Docker engine, and the lab cannot run either. */

@@ -2,14 +2,12 @@ package io.gossipdiscovery.platform;
 
 import static io.gossipdiscovery.platform.Waiting.await;
 import static io.gossipdiscovery.platform.shop.Route.GOSSIP;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-
-import java.util.List;
 
 /** No pod gets calls by gossip that Kubernetes withholds from it. */
 @ExtendWith(KubernetesExtension.class)
@@ -64,8 +62,7 @@ class ExcludedPodsIT {
         switchColors(namespace, traffic, GREEN, BLUE);
         switchColors(namespace, traffic, BLUE, GREEN);
         // The third step in blue-green.yaml.
-        String label =
-                "{\"spec\":{\"template\":{\"metadata\":{\"labels\":{\"gossip-status\":%s}}}}}";
+        String label = "{\"spec\":{\"template\":{\"metadata\":{\"labels\":{\"gossip-status\":%s}}}}}";
         namespace.patch("payments-green", label.formatted("\"UP\""));
         namespace.patch("payments-blue", label.formatted("null"));
         namespace.awaitRollout("payments-green");
@@ -90,7 +87,9 @@ class ExcludedPodsIT {
 
     static void removePayments(Namespace namespace) {
         namespace.kubectl(
-                "delete", "--filename", Namespace.MANIFESTS.resolve("blue-green.yaml").toString());
+                "delete",
+                "--filename",
+                Namespace.MANIFESTS.resolve("blue-green.yaml").toString());
         namespace.awaitReady("app=payments", 0);
     }
 }

@@ -3,15 +3,13 @@ package io.gossipdiscovery.platform;
 import static io.gossipdiscovery.platform.Waiting.await;
 import static io.gossipdiscovery.platform.shop.Route.GOSSIP;
 import static io.gossipdiscovery.platform.shop.Route.NEW_CONNECTIONS;
-
 import static org.assertj.core.api.Assertions.assertThat;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Containers, nodes and whole clusters that fail. */
 @ExtendWith(KubernetesExtension.class)
@@ -35,25 +33,22 @@ class FailureIT {
         Traffic traffic = shop.callOrders();
         String callersNode = namespace.pods("app=storefront").get(0).node();
         List<Pod> orders = namespace.pods(Shop.ORDERS);
-        String lostNode =
-                orders.stream()
-                        .map(Pod::node)
-                        .filter(node -> !node.equals(callersNode))
-                        .findFirst()
-                        .orElseThrow();
-        List<String> survivors =
-                Pod.names(orders.stream().filter(pod -> !pod.node().equals(lostNode)).toList());
+        String lostNode = orders.stream()
+                .map(Pod::node)
+                .filter(node -> !node.equals(callersNode))
+                .findFirst()
+                .orElseThrow();
+        List<String> survivors = Pod.names(
+                orders.stream().filter(pod -> !pod.node().equals(lostNode)).toList());
         assertThat(survivors).as("pods of orders on the other nodes").isNotEmpty();
 
         script.run("disconnect", lostNode);
         try {
             await("Kubernetes to list the node's pods as not ready")
-                    .untilAsserted(
-                            () ->
-                                    assertThat(namespace.pods(Shop.ORDERS))
-                                            .filteredOn(Pod::isReady)
-                                            .extracting(Pod::name)
-                                            .isEqualTo(survivors));
+                    .untilAsserted(() -> assertThat(namespace.pods(Shop.ORDERS))
+                            .filteredOn(Pod::isReady)
+                            .extracting(Pod::name)
+                            .isEqualTo(survivors));
             traffic.awaitServedBy(survivors);
         } finally {
             script.run("reconnect", lostNode);
@@ -63,7 +58,8 @@ class FailureIT {
         // Whether the other control loses calls depends on where its few connections happen to
         // lead.
         Calls failed = traffic.stop().failed();
-        assertThat(failed.on(GOSSIP).count()).isLessThan(failed.on(NEW_CONNECTIONS).count());
+        assertThat(failed.on(GOSSIP).count())
+                .isLessThan(failed.on(NEW_CONNECTIONS).count());
     }
 
     /** The new pods start while DNS still names the old ones, as seeds and as ready pods. */

@@ -3,14 +3,12 @@ package io.gossipdiscovery.platform;
 import static io.gossipdiscovery.platform.Waiting.await;
 import static io.gossipdiscovery.platform.shop.Route.GOSSIP;
 import static io.gossipdiscovery.platform.shop.Route.NEW_CONNECTIONS;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-
-import java.util.List;
 
 /** The Service takes the calls when gossip fails, but not when calls are withheld on purpose. */
 @ExtendWith(KubernetesExtension.class)
@@ -32,11 +30,9 @@ class FallbackIT {
 
         namespace.get(shop.awaitOrders().get(0), "/refuse");
         await("the end of the pod's grace period")
-                .until(
-                        () ->
-                                namespace
-                                        .get(storefront, "/actuator/gossip/services/orders")
-                                        .contains("\"state\":\"DOWN\""));
+                .until(() -> namespace
+                        .get(storefront, "/actuator/gossip/services/orders")
+                        .contains("\"state\":\"DOWN\""));
 
         rollOutWhileTheCallerIsBlocked(shop, traffic);
     }
@@ -65,8 +61,7 @@ class FallbackIT {
         await("the end of the problem")
                 .until(() -> !namespace.get(storefront, "/actuator/gossip").contains(PROBLEM));
         traffic.awaitServedBy(shop.awaitOrders());
-        assertThat(traffic.stop().on(GOSSIP).failed().list())
-                .hasSizeLessThanOrEqualTo(Shop.REPLICAS);
+        assertThat(traffic.stop().on(GOSSIP).failed().list()).hasSizeLessThanOrEqualTo(Shop.REPLICAS);
     }
 
     @Test
@@ -77,8 +72,7 @@ class FallbackIT {
         List<String> orders = shop.awaitOrders();
 
         orders.forEach(pod -> namespace.get(pod, "/status?value=OUT_OF_SERVICE"));
-        await("the status")
-                .until(() -> !namespace.stateOf("orders", storefront).equals("CALLABLE"));
+        await("the status").until(() -> !namespace.stateOf("orders", storefront).equals("CALLABLE"));
         int from = traffic.round();
         traffic.continueFor(3);
         Calls excluded = traffic.stop().from(from);

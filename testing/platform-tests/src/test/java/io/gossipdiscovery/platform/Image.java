@@ -5,8 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** The archive with the image of the test application. It is built once for all tests. */
 final class Image {
-    private static final CompletableFuture<String> ARCHIVE =
-            CompletableFuture.supplyAsync(Image::build);
+    private static final CompletableFuture<String> ARCHIVE = CompletableFuture.supplyAsync(Image::build);
 
     private Image() {}
 

@@ -1,21 +1,19 @@
 package io.gossipdiscovery.platform;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-
 /**
  * Gives a test the {@link Shop}. All tests share one, because starting its pods takes long. After a
  * failure, its state is written to {@code target/failures}, and the next test gets a new one.
  */
-final class KubernetesExtension
-        implements BeforeEachCallback, AfterEachCallback, ParameterResolver {
+final class KubernetesExtension implements BeforeEachCallback, AfterEachCallback, ParameterResolver {
     @Override
     public void beforeEach(ExtensionContext context) {
         Cluster.assumePossible();
@@ -30,8 +28,7 @@ final class KubernetesExtension
     @Override
     public Shop resolveParameter(ParameterContext parameter, ExtensionContext context) {
         ExtensionContext.Store store = store(context);
-        Cluster cluster =
-                store.computeIfAbsent(Cluster.class, type -> Cluster.open(), Cluster.class);
+        Cluster cluster = store.computeIfAbsent(Cluster.class, type -> Cluster.open(), Cluster.class);
         return store.computeIfAbsent(Shop.class, type -> new Shop(cluster), Shop.class);
     }
 
@@ -54,8 +51,7 @@ final class KubernetesExtension
 
     /** JUnit closes what this store holds after the last test. */
     private static ExtensionContext.Store store(ExtensionContext context) {
-        return context.getRoot()
-                .getStore(ExtensionContext.Namespace.create(KubernetesExtension.class));
+        return context.getRoot().getStore(ExtensionContext.Namespace.create(KubernetesExtension.class));
     }
 
     private static String name(ExtensionContext context) {

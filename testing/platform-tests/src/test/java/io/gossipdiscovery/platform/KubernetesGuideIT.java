@@ -7,12 +7,10 @@ import static io.gossipdiscovery.platform.ExcludedPodsIT.assertGetNoCalls;
 import static io.gossipdiscovery.platform.ExcludedPodsIT.removePayments;
 
 import io.gossipdiscovery.network.GuidePage;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Runs the {@code kubectl} commands of deploy.md, the blue/green release, and those of
@@ -28,7 +26,8 @@ class KubernetesGuideIT {
     static Namespace deploy(Cluster cluster, String key) {
         GuidePage first = new GuidePage("kubernetes.md", KubernetesGuideIT.class);
         String fixedKey = "openssl() { echo " + key + "; }\n";
-        cluster.shell(Path.of("target"), fixedKey + first.block("create namespace").text());
+        cluster.shell(
+                Path.of("target"), fixedKey + first.block("create namespace").text());
         Namespace namespace = new Namespace(cluster, "shop");
         cluster.shell(Namespace.MANIFESTS, first.block("cluster.yaml").text());
         first.assertAllBlocksUsed();

@@ -3,21 +3,18 @@ package io.gossipdiscovery.platform;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.GuidePage;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
-
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
-
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 
 /** Runs the blocks of kubernetes.md that change nothing in the cluster. */
 @ExtendWith(KubernetesExtension.class)
@@ -28,14 +25,16 @@ class KubernetesPageIT {
 
     private final GuidePage page = new GuidePage("kubernetes.md", KubernetesPageIT.class);
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
-    void theRenamedComponentAndTheHelmTemplateGiveAPodTheSameSettings(Shop shop)
-            throws IOException {
+    void theRenamedComponentAndTheHelmTemplateGiveAPodTheSameSettings(Shop shop) throws IOException {
         FileSystemUtils.copyRecursively(Namespace.MANIFESTS, directory);
         write("orders.yaml", DEPLOYMENT);
-        write("kustomization.yaml", "resources: [orders.yaml]\n" + page.block("components").text());
+        write(
+                "kustomization.yaml",
+                "resources: [orders.yaml]\n" + page.block("components").text());
         write("chart/Chart.yaml", "{apiVersion: v2, name: orders, version: 1.0.0}");
         write("chart/values.yaml", page.block("enabled: true").text());
         write(
@@ -45,14 +44,10 @@ class KubernetesPageIT {
         shop.cluster().shell(directory, page.block("sed").text());
 
         JsonNode component = render(shop, "kubectl kustomize .");
-        JsonNode chart =
-                render(
-                        shop,
-                        "helm template chart --set gossip.cluster=staging,gossip.enabled=false");
+        JsonNode chart = render(shop, "helm template chart --set gossip.cluster=staging,gossip.enabled=false");
 
         JsonNode enabled = ((ArrayNode) chart.at("/spec/containers/0/env")).remove(2);
-        assertThat(enabled.valueStream().map(JsonNode::asString))
-                .containsExactly("GOSSIP_DISCOVERY_ENABLED", "false");
+        assertThat(enabled.valueStream().map(JsonNode::asString)).containsExactly("GOSSIP_DISCOVERY_ENABLED", "false");
         assertThat(chart).isEqualTo(component);
         assertThat(component.toString()).contains("staging-gossip").doesNotContain("shop");
         assertThat(directory.resolve("cluster.yaml"))
@@ -90,16 +85,14 @@ class KubernetesPageIT {
         GuidePage.Block services = page.block("gossip services");
         Path jar = Path.of("../../extensions/cli/target/gossip.jar").toAbsolutePath();
         // The exit code is 1 if an earlier test has removed a service in the last hour.
-        String script =
-                """
+        String script = """
                 gossip() { java -jar "%s" "$@" || [ $? -eq 1 ]; }
                 %s >/dev/null &
                 trap "kill $!" EXIT
                 curl -fsS --retry 30 --retry-connrefused --retry-delay 1 -H 'Accept: text/html' http://localhost:8080/actuator/gossip
                 echo
                 %s
-                """
-                        .formatted(jar, page.block("port-forward").text().strip(), services.text());
+                """.formatted(jar, page.block("port-forward").text().strip(), services.text());
 
         String output = shop.cluster().shell(directory, script);
 
@@ -109,12 +102,8 @@ class KubernetesPageIT {
 
     /** Returns the template of the pod in the Deployment that a command prints. */
     private JsonNode render(Shop shop, String command) {
-        String json =
-                shop.cluster()
-                        .shell(
-                                directory,
-                                command
-                                        + " | kubectl create --dry-run=client --validate=false -ojson --filename -");
+        String json = shop.cluster()
+                .shell(directory, command + " | kubectl create --dry-run=client --validate=false -ojson --filename -");
         return JsonMapper.shared().readTree(json).requiredAt("/spec/template");
     }
 

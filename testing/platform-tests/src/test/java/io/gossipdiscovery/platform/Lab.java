@@ -1,10 +1,8 @@
 package io.gossipdiscovery.platform;
 
 import io.gossipdiscovery.processes.ChildProcess;
-
-import org.junit.jupiter.api.Assumptions;
-
 import java.nio.file.Path;
+import org.junit.jupiter.api.Assumptions;
 
 /** A platform that a script in the directory {@code lab} runs on this machine. */
 final class Lab {

@@ -2,12 +2,11 @@ package io.gossipdiscovery.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-
-import java.util.ArrayList;
-import java.util.List;
 
 /** The manifests fit the layout and the rules of a real cluster. */
 @ExtendWith(KubernetesExtension.class)
@@ -44,13 +43,7 @@ class ManifestsIT {
         for (String file : List.of("sites-east.yaml", "sites-west.yaml")) {
             String path = Namespace.MANIFESTS.resolve(file).toString();
             // A pod that breaks the namespace's security standard causes a warning.
-            shop.namespace()
-                    .kubectl(
-                            "apply",
-                            "--filename",
-                            path,
-                            "--dry-run=server",
-                            "--warnings-as-errors");
+            shop.namespace().kubectl("apply", "--filename", path, "--dry-run=server", "--warnings-as-errors");
         }
     }
 }

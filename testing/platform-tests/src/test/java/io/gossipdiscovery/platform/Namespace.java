@@ -1,15 +1,13 @@
 package io.gossipdiscovery.platform;
 
 import static io.gossipdiscovery.platform.Waiting.await;
-
 import static org.assertj.core.api.Assertions.assertThat;
-
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 import java.nio.file.Path;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A Kubernetes namespace that a test has created, and that is deleted when it is closed. */
 final class Namespace implements AutoCloseable {
@@ -44,8 +42,7 @@ final class Namespace implements AutoCloseable {
     /** Creates or replaces a Secret with a key file. */
     void setKeys(String secret, String... keys) {
         String file = "--from-literal=key=" + String.join("\n", keys);
-        applyText(
-                kubectl("create", "secret", "generic", secret, file, "--dry-run=client", "-oyaml"));
+        applyText(kubectl("create", "secret", "generic", secret, file, "--dry-run=client", "-oyaml"));
     }
 
     /** Applies a file of {@code docs/deploy} as it is. */
@@ -59,14 +56,13 @@ final class Namespace implements AutoCloseable {
     void addApplication(String application) {
         String file = MANIFESTS.resolve("kubernetes.yaml").toString();
         String objects = kubectl("apply", "--filename", file, "--dry-run=client", "-ojson");
-        JsonNode deployment =
-                JsonMapper.shared()
-                        .readTree(objects)
-                        .path("items")
-                        .valueStream()
-                        .filter(item -> item.path("kind").asString().equals("Deployment"))
-                        .findFirst()
-                        .orElseThrow();
+        JsonNode deployment = JsonMapper.shared()
+                .readTree(objects)
+                .path("items")
+                .valueStream()
+                .filter(item -> item.path("kind").asString().equals("Deployment"))
+                .findFirst()
+                .orElseThrow();
         ((ObjectNode) deployment.path("spec")).put("replicas", 1);
         ((ObjectNode) deployment.path("metadata")).remove("annotations");
         applyText(deployment.toString().replace("orders", application));
@@ -95,8 +91,7 @@ final class Namespace implements AutoCloseable {
      */
     List<String> awaitReady(String selector, int count) {
         await(count + " ready pods with " + selector)
-                .untilAsserted(
-                        () -> assertThat(pods(selector)).hasSize(count).allMatch(Pod::isReady));
+                .untilAsserted(() -> assertThat(pods(selector)).hasSize(count).allMatch(Pod::isReady));
         return Pod.names(pods(selector));
     }
 
@@ -107,10 +102,7 @@ final class Namespace implements AutoCloseable {
 
     /** Sends a GET to a pod through the API server, and returns the answer. */
     String get(String pod, String path) {
-        return kubectl(
-                "get",
-                "--raw",
-                "/api/v1/namespaces/%s/pods/%s:8080/proxy%s".formatted(name, pod, path));
+        return kubectl("get", "--raw", "/api/v1/namespaces/%s/pods/%s:8080/proxy%s".formatted(name, pod, path));
     }
 
     /** Returns the state in which a pod's endpoint shows a service, such as CALLABLE. */
@@ -123,7 +115,10 @@ final class Namespace implements AutoCloseable {
 
     /** Returns the warnings and errors in the log of a pod. */
     List<String> warnings(String pod) {
-        return kubectl("logs", pod).lines().filter(it -> it.matches(".* (WARN|ERROR) .*")).toList();
+        return kubectl("logs", pod)
+                .lines()
+                .filter(it -> it.matches(".* (WARN|ERROR) .*"))
+                .toList();
     }
 
     void assertNoWarnings(List<String> pods) {
@@ -134,8 +129,7 @@ final class Namespace implements AutoCloseable {
     void crashAndAwaitRestart(String pod) {
         int restarts = pod(pod).restarts();
         get(pod, "/crash");
-        await("the restart of " + pod)
-                .until(() -> pod(pod), it -> it.restarts() > restarts && it.isReady());
+        await("the restart of " + pod).until(() -> pod(pod), it -> it.restarts() > restarts && it.isReady());
     }
 
     /** Describes the pods, with their events and logs, for whoever looks into a failure. */
@@ -144,12 +138,7 @@ final class Namespace implements AutoCloseable {
                 "\n\n",
                 kubectl.outputOrError("get", "pods", "-owide", "--show-labels"),
                 kubectl.outputOrError("get", "events", "--sort-by=.lastTimestamp"),
-                kubectl.outputOrError(
-                        "logs",
-                        "--selector=gossip-cluster",
-                        "--prefix",
-                        "--tail=-1",
-                        "--ignore-errors"));
+                kubectl.outputOrError("logs", "--selector=gossip-cluster", "--prefix", "--tail=-1", "--ignore-errors"));
     }
 
     private void applyText(String manifest) {

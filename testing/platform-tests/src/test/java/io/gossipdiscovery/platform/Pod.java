@@ -1,8 +1,7 @@
 package io.gossipdiscovery.platform;
 
-import tools.jackson.databind.JsonNode;
-
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What Kubernetes says about a pod.

@@ -1,21 +1,18 @@
 package io.gossipdiscovery.platform;
 
 import static io.gossipdiscovery.platform.Waiting.await;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.GuidePage;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
-
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 
 /**
  * Applies the overlay of kubernetes.md to a system in which storefront calls checkout, which calls
@@ -30,7 +27,8 @@ class PreviewGuideIT {
 
     private final GuidePage page = new GuidePage("kubernetes.md", PreviewGuideIT.class);
 
-    @TempDir Path manifests;
+    @TempDir
+    Path manifests;
 
     @Test
     void onlyTheLinkShowsTheChangeAndItNeverShowsTheSharedCode(Shop shop) throws IOException {
@@ -47,32 +45,27 @@ class PreviewGuideIT {
             deploy(team, "storefront", "checkout");
             String shared = team.awaitReady("app=stock", 1).get(0);
             await("staging").until(() -> open(team, STAGING), shared::equals);
-            FileSystemUtils.copyRecursively(
-                    Namespace.MANIFESTS.resolve("preview"), manifests.resolve("preview"));
-            Runnable assertApart =
-                    () -> {
-                        assertThat(open(team, LINK)).isNotEqualTo(shared);
-                        assertThat(open(team, STAGING)).isEqualTo(shared);
-                    };
+            FileSystemUtils.copyRecursively(Namespace.MANIFESTS.resolve("preview"), manifests.resolve("preview"));
+            Runnable assertApart = () -> {
+                assertThat(open(team, LINK)).isNotEqualTo(shared);
+                assertThat(open(team, STAGING)).isEqualTo(shared);
+            };
 
             run(shop, "apply");
-            await("the link")
-                    .until(() -> openAfter(assertApart, team), it -> it.startsWith("stock-pr-42-"));
+            await("the link").until(() -> openAfter(assertApart, team), it -> it.startsWith("stock-pr-42-"));
             String preview = team.awaitReady("preview-of=stock", 1).get(0);
             for (String service : List.of("storefront", "stock")) {
-                assertThat(
-                                team.kubectl(
-                                        "get",
-                                        "endpointslices",
-                                        "--selector=kubernetes.io/service-name=" + service,
-                                        "-ojsonpath={..targetRef.name}"))
+                assertThat(team.kubectl(
+                                "get",
+                                "endpointslices",
+                                "--selector=kubernetes.io/service-name=" + service,
+                                "-ojsonpath={..targetRef.name}"))
                         .isNotBlank()
                         .doesNotContain("pr-42");
             }
-            assertThat(
-                            team.kubectl("get", "deployments,services,ingresses", "-oname")
-                                    .lines()
-                                    .filter(it -> it.contains("pr-42")))
+            assertThat(team.kubectl("get", "deployments,services,ingresses", "-oname")
+                            .lines()
+                            .filter(it -> it.contains("pr-42")))
                     .containsExactlyInAnyOrder(
                             "deployment.apps/storefront-pr-42",
                             "deployment.apps/stock-pr-42",
@@ -97,31 +90,26 @@ class PreviewGuideIT {
         shop.cluster()
                 .shell(
                         manifests,
-                        page.block("kubectl " + verb)
-                                .text()
-                                .replace("--namespace shop", "--namespace shop-team"));
+                        page.block("kubectl " + verb).text().replace("--namespace shop", "--namespace shop-team"));
     }
 
     /** Writes and applies the kustomization that a team would have for one application. */
     private void deploy(Namespace team, String name, String upstream) throws IOException {
-        String yaml =
-                Files.readString(Namespace.MANIFESTS.resolve("kubernetes.yaml"))
-                        .replace("orders", name)
-                        .replace("replicas: 3", "replicas: 1");
+        String yaml = Files.readString(Namespace.MANIFESTS.resolve("kubernetes.yaml"))
+                .replace("orders", name)
+                .replace("replicas: 3", "replicas: 1");
         if (!upstream.isEmpty()) {
             String env = "          env:\n";
-            yaml =
-                    yaml.replace(
-                            env,
-                            env
-                                    + "            - {name: UPSTREAM_URL, value: 'http://"
-                                    + upstream
-                                    + "'}\n"
-                                    + "            - {name: UPSTREAM_BALANCED, value: 'true'}\n");
+            yaml = yaml.replace(
+                    env,
+                    env
+                            + "            - {name: UPSTREAM_URL, value: 'http://"
+                            + upstream
+                            + "'}\n"
+                            + "            - {name: UPSTREAM_BALANCED, value: 'true'}\n");
         }
         if (name.equals("storefront")) {
-            yaml +=
-                    """
+            yaml += """
                     ---
                     apiVersion: networking.k8s.io/v1
                     kind: Ingress
@@ -146,22 +134,17 @@ class PreviewGuideIT {
 
     /** Returns the pod of stock that has answered a request to a host. */
     private static String open(Namespace team, String host) {
-        String service =
-                team.kubectl(
-                                "get",
-                                "ingresses",
-                                "-ojsonpath={.items[*].spec.rules[?(@.host=='"
-                                        + host
-                                        + "')]..service.name}")
-                        .strip();
+        String service = team.kubectl(
+                        "get",
+                        "ingresses",
+                        "-ojsonpath={.items[*].spec.rules[?(@.host=='" + host + "')]..service.name}")
+                .strip();
         assertThat(service).as("the one Service behind " + host).matches("[\\w-]+");
         try {
             return team.kubectl(
                             "get",
                             "--raw",
-                            "/api/v1/namespaces/shop-team/services/"
-                                    + service
-                                    + ":http/proxy/work?close=true")
+                            "/api/v1/namespaces/shop-team/services/" + service + ":http/proxy/work?close=true")
                     .strip();
         } catch (Command.Failure e) {
             return FAILED;

@@ -3,18 +3,15 @@ package io.gossipdiscovery.platform;
 import static io.gossipdiscovery.platform.Waiting.await;
 import static io.gossipdiscovery.platform.shop.Route.GOSSIP;
 import static io.gossipdiscovery.platform.shop.Route.NEW_CONNECTIONS;
-
 import static org.assertj.core.api.Assertions.assertThat;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Changes that an operator makes on purpose lose no call. */
 @ExtendWith(KubernetesExtension.class)
@@ -101,29 +98,20 @@ class RolloutIT {
 
         shop.setKeys(keys);
         for (String pod : pods) {
-            await("the new keys in " + pod)
-                    .untilAsserted(
-                            () -> {
-                                // A change of the pod makes the kubelet update its files now, and
-                                // not a minute later.
-                                namespace.kubectl(
-                                        "annotate",
-                                        "--overwrite",
-                                        "pod",
-                                        pod,
-                                        "refresh=" + UUID.randomUUID());
-                                assertThat(gossipHealth(namespace, pod).required("keys"))
-                                        .hasSize(keys.length)
-                                        .isNotEqualTo(before);
-                            });
+            await("the new keys in " + pod).untilAsserted(() -> {
+                // A change of the pod makes the kubelet update its files now, and
+                // not a minute later.
+                namespace.kubectl("annotate", "--overwrite", "pod", pod, "refresh=" + UUID.randomUUID());
+                assertThat(gossipHealth(namespace, pod).required("keys"))
+                        .hasSize(keys.length)
+                        .isNotEqualTo(before);
+            });
         }
         for (String pod : pods) {
             await(pod + " to see the new keys on all members")
-                    .until(
-                            () ->
-                                    gossipHealth(namespace, pod)
-                                            .required("membersWithoutLastKey")
-                                            .isEmpty());
+                    .until(() -> gossipHealth(namespace, pod)
+                            .required("membersWithoutLastKey")
+                            .isEmpty());
         }
     }
 

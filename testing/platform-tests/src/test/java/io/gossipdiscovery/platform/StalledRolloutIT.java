@@ -1,14 +1,12 @@
 package io.gossipdiscovery.platform;
 
 import static io.gossipdiscovery.platform.Waiting.await;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-
-import java.util.List;
 
 /** A rollout whose pods cannot join the cluster stalls, and the old pods keep serving. */
 @ExtendWith(KubernetesExtension.class)
@@ -48,9 +46,7 @@ class StalledRolloutIT {
         List<String> oldPods = prepareRollout(shop, podsAtATime);
 
         namespace.setKeys("another-key", Keys.FOREIGN);
-        namespace.patch(
-                "orders",
-                """
+        namespace.patch("orders", """
                 spec: {template: {spec: {volumes: [{name: gossip-key, secret: {secretName: another-key}}]}}}
                 """);
         assertStalls(namespace, traffic, oldPods, podsAtATime);
@@ -68,10 +64,7 @@ class StalledRolloutIT {
         List<String> oldPods = prepareRollout(shop, podsAtATime);
 
         namespace.kubectl(
-                "patch",
-                "networkpolicy/shop-gossip",
-                "--patch",
-                "spec: {ingress: [{ports: [{port: 8080}]}]}");
+                "patch", "networkpolicy/shop-gossip", "--patch", "spec: {ingress: [{ports: [{port: 8080}]}]}");
         // A cluster that does not enforce policies, such as the lab, imitates this one.
         script.run("close-port", GOSSIP_PORT);
         try {
@@ -96,11 +89,9 @@ class StalledRolloutIT {
         // Just after a cold start, DNS may still answer from its cache that no pod is ready.
         String storefront = shop.awaitStorefront();
         await("the ready pods in DNS")
-                .until(
-                        () ->
-                                !shop.namespace()
-                                        .get(storefront, "/resolve?name=shop-gossip-ready")
-                                        .equals("[]"));
+                .until(() -> !shop.namespace()
+                        .get(storefront, "/resolve?name=shop-gossip-ready")
+                        .equals("[]"));
         return shop.awaitOrders();
     }
 
@@ -108,13 +99,12 @@ class StalledRolloutIT {
         namespace.patch("orders", "spec: {strategy: {rollingUpdate: {maxSurge: " + surge + "}}}");
     }
 
-    private static void assertStalls(
-            Namespace namespace, Traffic traffic, List<String> oldPods, int podsAtATime) {
+    private static void assertStalls(Namespace namespace, Traffic traffic, List<String> oldPods, int podsAtATime) {
         await("the new pods to start")
-                .until(
-                        () ->
-                                newPods(namespace, oldPods).stream().filter(Pod::isStarted).count()
-                                        >= podsAtATime);
+                .until(() -> newPods(namespace, oldPods).stream()
+                                .filter(Pod::isStarted)
+                                .count()
+                        >= podsAtATime);
         traffic.continueFor(STALL_SECONDS);
 
         assertThat(namespace.pods(Shop.ORDERS))
@@ -122,14 +112,10 @@ class StalledRolloutIT {
                 .extracting(Pod::name)
                 .as("ready pods")
                 .isEqualTo(oldPods);
-        assertThat(newPods(namespace, oldPods))
-                .hasSize(podsAtATime)
-                .allSatisfy(
-                        pod -> {
-                            assertThat(pod.restarts()).as("restarts").isZero();
-                            assertThat(namespace.kubectl("logs", pod.name()))
-                                    .contains("ready-seeds");
-                        });
+        assertThat(newPods(namespace, oldPods)).hasSize(podsAtATime).allSatisfy(pod -> {
+            assertThat(pod.restarts()).as("restarts").isZero();
+            assertThat(namespace.kubectl("logs", pod.name())).contains("ready-seeds");
+        });
     }
 
     private static List<Pod> newPods(Namespace namespace, List<String> oldPods) {

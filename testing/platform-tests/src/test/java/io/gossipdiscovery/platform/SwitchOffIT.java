@@ -1,22 +1,19 @@
 package io.gossipdiscovery.platform;
 
 import static io.gossipdiscovery.platform.Waiting.await;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.GuidePage;
 import io.gossipdiscovery.platform.shop.Route;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
-
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 
 /**
  * Switches gossip off and on in a cluster of its own, in which checkout calls stock. The load comes
@@ -32,7 +29,8 @@ class SwitchOffIT {
 
     private final GuidePage page = new GuidePage("kubernetes.md", SwitchOffIT.class);
 
-    @TempDir Path manifests;
+    @TempDir
+    Path manifests;
 
     @Test
     void aCallerAndThenTheWholeNamespaceGoOffAndOn(Shop shop) throws IOException {
@@ -40,15 +38,11 @@ class SwitchOffIT {
             deploy(team);
             String storefront = shop.awaitStorefront();
             Traffic traffic =
-                    new Traffic(
-                            path -> shop.namespace().get(storefront, path),
-                            "orders",
-                            "checkout." + NAMESPACE);
+                    new Traffic(path -> shop.namespace().get(storefront, path), "orders", "checkout." + NAMESPACE);
             await("calls through checkout")
                     .until(
-                            () ->
-                                    traffic.callsFrom(traffic.round() - Traffic.rounds(2))
-                                            .on(Route.NEW_CONNECTIONS),
+                            () -> traffic.callsFrom(traffic.round() - Traffic.rounds(2))
+                                    .on(Route.NEW_CONNECTIONS),
                             it -> it.count() > 0 && it.failed().count() == 0);
 
             int first = traffic.round();
@@ -76,13 +70,10 @@ class SwitchOffIT {
             assertThat(team.stateOf("stock", checkout(team))).isEqualTo("CALLABLE");
             Calls calls = traffic.stop().on(Route.NEW_CONNECTIONS);
             int ofControl = failures("the control", calls.from(control).before(allOn));
-            assertThat(
-                            List.of(
-                                    failures(
-                                            "a caller off and on",
-                                            calls.from(first).before(allOff)),
-                                    failures("all off", calls.from(allOff).before(control)),
-                                    failures("all on", calls.from(allOn).before(end))))
+            assertThat(List.of(
+                            failures("a caller off and on", calls.from(first).before(allOff)),
+                            failures("all off", calls.from(allOff).before(control)),
+                            failures("all on", calls.from(allOn).before(end))))
                     .as("failed calls, of which the control had %s", ofControl)
                     .allMatch(it -> it <= ofControl);
         }
@@ -102,28 +93,24 @@ class SwitchOffIT {
                 Files.readString(Path.of("src/test/resources/existing.yaml"))
                         .replace("example/without-gossip", "example/orders")
                         .replace("{UPSTREAM_URL:", "{UPSTREAM_BALANCED: 'true', UPSTREAM_URL:"));
-        FileSystemUtils.copyRecursively(
-                Namespace.MANIFESTS.resolve("gossip"), manifests.resolve("gossip"));
+        FileSystemUtils.copyRecursively(Namespace.MANIFESTS.resolve("gossip"), manifests.resolve("gossip"));
         Files.writeString(
-                manifests.resolve("kustomization.yaml"),
-                "resources: [existing.yaml]\ncomponents: [gossip]\n");
+                manifests.resolve("kustomization.yaml"), "resources: [existing.yaml]\ncomponents: [gossip]\n");
         team.kubectl("apply", "--kustomize", manifests.toString());
         team.awaitRollout("stock");
         team.awaitRollout("checkout");
     }
 
     private void run(Shop shop, String block, String deployment) {
-        String commands =
-                page.block(block)
-                        .text()
-                        .replace("namespace shop", "namespace " + NAMESPACE)
-                        .replace("checkout", deployment);
+        String commands = page.block(block)
+                .text()
+                .replace("namespace shop", "namespace " + NAMESPACE)
+                .replace("checkout", deployment);
         shop.cluster()
                 .shell(
                         manifests,
                         commands.replace(
-                                "rollout status",
-                                "rollout status --timeout=" + Waiting.LIMIT.toSeconds() + "s"));
+                                "rollout status", "rollout status --timeout=" + Waiting.LIMIT.toSeconds() + "s"));
     }
 
     private static String checkout(Namespace team) {

@@ -1,17 +1,14 @@
 package io.gossipdiscovery.platform;
 
 import static io.gossipdiscovery.platform.Waiting.await;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.platform.shop.Call;
 import io.gossipdiscovery.platform.shop.Route;
-
-import tools.jackson.databind.json.JsonMapper;
-
 import java.util.Collection;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The calls that the storefront sends during a test, by gossip and through the controls. The tests
@@ -37,8 +34,7 @@ final class Traffic {
     /** Starts calls with another pause between the rounds, which therefore do not measure time. */
     Traffic(UnaryOperator<String> storefront, String service, String control, int pauseMillis) {
         this.storefront = storefront;
-        storefront.apply(
-                "/load/start?service=" + service + "&control=" + control + "&pause=" + pauseMillis);
+        storefront.apply("/load/start?service=" + service + "&control=" + control + "&pause=" + pauseMillis);
     }
 
     /** Returns the number of rounds that take at least so many seconds. */
@@ -68,18 +64,15 @@ final class Traffic {
 
     /** Waits until no route fails, and exactly these instances get the calls by gossip. */
     void awaitServedBy(Collection<String> instances) {
-        await("calls to " + instances)
-                .untilAsserted(
-                        () -> {
-                            Calls latest = callsFrom(round() - SAMPLE);
-                            assertThat(latest.failed().list()).isEmpty();
-                            assertThat(latest.on(Route.GOSSIP).instances())
-                                    .containsExactlyInAnyOrderElementsOf(instances);
-                            assertThat(latest.on(Route.KEPT_CONNECTIONS).list()).isNotEmpty();
-                            assertThat(latest.on(Route.NEW_CONNECTIONS).instances())
-                                    .isNotEmpty()
-                                    .isSubsetOf(instances);
-                        });
+        await("calls to " + instances).untilAsserted(() -> {
+            Calls latest = callsFrom(round() - SAMPLE);
+            assertThat(latest.failed().list()).isEmpty();
+            assertThat(latest.on(Route.GOSSIP).instances()).containsExactlyInAnyOrderElementsOf(instances);
+            assertThat(latest.on(Route.KEPT_CONNECTIONS).list()).isNotEmpty();
+            assertThat(latest.on(Route.NEW_CONNECTIONS).instances())
+                    .isNotEmpty()
+                    .isSubsetOf(instances);
+        });
     }
 
     /** Stops the calls, prints how many have failed, and returns them all. */
@@ -94,7 +87,9 @@ final class Traffic {
     /** Like {@link #stop}, and checks that no call by gossip has failed. */
     Calls stopAndAssertNoneFailed() {
         Calls calls = stop();
-        assertThat(calls.on(Route.GOSSIP).failed().list()).as("failed calls by gossip").isEmpty();
+        assertThat(calls.on(Route.GOSSIP).failed().list())
+                .as("failed calls by gossip")
+                .isEmpty();
         return calls;
     }
 

@@ -1,9 +1,8 @@
 package io.gossipdiscovery.platform;
 
+import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
-
-import java.time.Duration;
 
 /** How the tests wait. The limit is generous, because the machine may be very busy. */
 final class Waiting {

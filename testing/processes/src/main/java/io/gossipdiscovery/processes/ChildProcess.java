@@ -32,8 +32,7 @@ public final class ChildProcess implements AutoCloseable {
     private static final Duration RUN_LIMIT = Duration.ofMinutes(10);
 
     /** {@code nft} and {@code ip} are often missing in the PATH of users other than root. */
-    private static final List<String> ADDITIONAL_PATHS =
-            List.of("/usr/sbin", "/sbin", "/usr/bin", "/bin");
+    private static final List<String> ADDITIONAL_PATHS = List.of("/usr/sbin", "/sbin", "/usr/bin", "/bin");
 
     private final Process process;
     private final BufferedWriter commands;
@@ -58,10 +57,8 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Starts a process. A thread passes each line of its standard output on. */
     public static ChildProcess start(List<String> command, Consumer<String> output) {
-        ChildProcess child =
-                new ChildProcess(
-                        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT),
-                        Optional.empty());
+        ChildProcess child = new ChildProcess(
+                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT), Optional.empty());
         inBackground(() -> read(child.process, output));
         return child;
     }
@@ -71,9 +68,7 @@ public final class ChildProcess implements AutoCloseable {
      */
     public static ChildProcess start(ProcessBuilder builder, Path log) {
         ChildProcess child =
-                new ChildProcess(
-                        builder.redirectErrorStream(true).redirectOutput(log.toFile()),
-                        Optional.of(log));
+                new ChildProcess(builder.redirectErrorStream(true).redirectOutput(log.toFile()), Optional.of(log));
         Runtime.getRuntime().addShutdownHook(new Thread(child::kill));
         return child;
     }
@@ -85,13 +80,10 @@ public final class ChildProcess implements AutoCloseable {
      * @throws IllegalStateException if the process ends first
      */
     public static ChildProcess startAndAwait(List<String> command, String line) {
-        ChildProcess child =
-                new ChildProcess(
-                        new ProcessBuilder(command).redirectErrorStream(true), Optional.empty());
+        ChildProcess child = new ChildProcess(new ProcessBuilder(command).redirectErrorStream(true), Optional.empty());
         List<String> output = new ArrayList<>();
         if (child.process.inputReader().lines().peek(output::add).noneMatch(line::equals)) {
-            throw new IllegalStateException(
-                    command + " did not start: " + String.join("\n", output));
+            throw new IllegalStateException(command + " did not start: " + String.join("\n", output));
         }
         return child;
     }
@@ -103,11 +95,10 @@ public final class ChildProcess implements AutoCloseable {
      */
     public static ChildProcess startGuarded(List<String> command, Consumer<String> output) {
         // A signal such as Ctrl-C ends only the reading, because it may not reach the program.
-        String guard =
-                "\"$@\" 2>&1 & trap : INT TERM HUP; read line;"
-                        + " kill -s KILL -- -$! $! 2>/dev/null; wait";
+        String guard = "\"$@\" 2>&1 & trap : INT TERM HUP; read line;" + " kill -s KILL -- -$! $! 2>/dev/null; wait";
         return start(
-                Stream.concat(Stream.of("sh", "-c", guard, "sh"), command.stream()).toList(),
+                Stream.concat(Stream.of("sh", "-c", guard, "sh"), command.stream())
+                        .toList(),
                 output);
     }
 
@@ -138,8 +129,7 @@ public final class ChildProcess implements AutoCloseable {
     public static String runOrFail(String input, List<String> command) {
         Result result = run(input, command);
         if (result.exitCode() != 0) {
-            throw new IllegalStateException(
-                    command + " failed with " + result.exitCode() + ": " + result.output());
+            throw new IllegalStateException(command + " failed with " + result.exitCode() + ": " + result.output());
         }
         return result.output();
     }
@@ -162,9 +152,7 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Prepares a JVM that starts quickly, even beside several others on a small machine. */
     public static ProcessBuilder jvm(List<String> arguments) {
-        ProcessBuilder builder =
-                new ProcessBuilder(
-                        java(), "-Xmx160m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+        ProcessBuilder builder = new ProcessBuilder(java(), "-Xmx160m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
         builder.command().addAll(arguments);
         // The user may have set the key and the seeds of a real cluster.
         builder.environment().keySet().removeIf(it -> it.startsWith("GOSSIP_"));
@@ -306,8 +294,7 @@ public final class ChildProcess implements AutoCloseable {
         try {
             if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
                 String output = log.isPresent() ? ":\n" + output() : "";
-                throw new IllegalStateException(
-                        "Process " + process.pid() + " does not end" + output);
+                throw new IllegalStateException("Process " + process.pid() + " does not end" + output);
             }
             return process.exitValue();
         } catch (InterruptedException e) {

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.registries;
 
+import java.net.URI;
+import java.util.Map;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
@@ -13,16 +15,14 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 
-import java.net.URI;
-import java.util.Map;
-
 /** Answers with its port, and calls others by name. Knows no registry. */
 @RestController
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 class Application {
     private static final JdkClientHttpRequestFactory HTTP = new JdkClientHttpRequestFactory();
-    private static final RestClient DIRECT = RestClient.builder().requestFactory(HTTP).build();
+    private static final RestClient DIRECT =
+            RestClient.builder().requestFactory(HTTP).build();
 
     private final Environment environment;
 
@@ -48,14 +48,18 @@ class Application {
 
     /** Calls a service by name, and returns the port that has answered. */
     static int call(ApplicationContext caller, String service) {
-        RestClient client = caller.getBean("loadBalanced", RestClient.Builder.class).build();
+        RestClient client =
+                caller.getBean("loadBalanced", RestClient.Builder.class).build();
         return Integer.parseInt(
                 client.get().uri("http://" + service + "/port").retrieve().body(String.class));
     }
 
     /** Calls the first instance that the discovery client lists, without a load balancer. */
     static void callFirstListed(ApplicationContext caller, String service) {
-        URI instance = caller.getBean(DiscoveryClient.class).getInstances(service).get(0).getUri();
+        URI instance = caller.getBean(DiscoveryClient.class)
+                .getInstances(service)
+                .get(0)
+                .getUri();
         DIRECT.get().uri(instance.resolve("/port")).retrieve().body(String.class);
     }
 

@@ -10,13 +10,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.configserver.ConfigServerLookup;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
-
-import org.junit.jupiter.api.Test;
-import org.springframework.boot.test.util.TestPropertyValues;
-import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.commons.util.InetUtilsProperties;
-import org.springframework.core.env.StandardEnvironment;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -26,6 +19,11 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.commons.util.InetUtilsProperties;
+import org.springframework.core.env.StandardEnvironment;
 
 class ConfigServerLookupTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -34,22 +32,16 @@ class ConfigServerLookupTest {
 
     @Test
     void aSeedThatDoesNotAnswerAtFirstIsAskedAgainWithinTheJoinTimeout() throws IOException {
-        try (GossipDiscovery node =
-                        RunningNode.start(
-                                ConfigMapping.toConfig(
-                                        settings(cluster, "bind.port=0", "seeds="),
-                                        new InetUtilsProperties()));
+        try (GossipDiscovery node = RunningNode.start(
+                        ConfigMapping.toConfig(settings(cluster, "bind.port=0", "seeds="), new InetUtilsProperties()));
                 ServerSocket seed = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             seed.setSoTimeout((int) LIMIT.toMillis());
             node.register(Instance.of("config", "config-1", "127.0.0.1", 8888));
             await().atMost(LIMIT).until(() -> !node.catalog().all("config").isEmpty());
             String seeds = "seeds=127.0.0.1:" + seed.getLocalPort();
             ConfigServerLookup lookUp =
-                    new ConfigServerLookup(
-                            () -> settings(cluster, seeds, "join.timeout=1m"),
-                            service -> List.of());
-            FutureTask<List<ServiceInstance>> found =
-                    new FutureTask<>(() -> lookUp.apply("config"));
+                    new ConfigServerLookup(() -> settings(cluster, seeds, "join.timeout=1m"), service -> List.of());
+            FutureTask<List<ServiceInstance>> found = new FutureTask<>(() -> lookUp.apply("config"));
             new Thread(found).start();
 
             seed.accept().close();
@@ -72,7 +64,6 @@ class ConfigServerLookupTest {
     }
 
     private static void copyInBackground(Socket from, Socket to) {
-        new Thread(new FutureTask<>(() -> from.getInputStream().transferTo(to.getOutputStream())))
-                .start();
+        new Thread(new FutureTask<>(() -> from.getInputStream().transferTo(to.getOutputStream()))).start();
     }
 }

@@ -6,7 +6,13 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,14 +29,6 @@ import org.springframework.cloud.context.encrypt.EncryptorFactory;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Set;
-
 /** The Config Server is the seed, and its cluster has the default name. */
 class ConfigServerTest {
     private static final String GREETING = "from the Config Server";
@@ -40,15 +38,13 @@ class ConfigServerTest {
 
     @BeforeEach
     void startServer() {
-        server =
-                new SpringApplicationBuilder(Application.class, HabitsTest.ConfigServer.class)
-                        .registerShutdownHook(false)
-                        .run(
-                                arguments(
-                                        "configserver",
-                                        "",
-                                        "spring.profiles.active=native",
-                                        "spring.cloud.config.server.native.search-locations=classpath:/served/"));
+        server = new SpringApplicationBuilder(Application.class, HabitsTest.ConfigServer.class)
+                .registerShutdownHook(false)
+                .run(arguments(
+                        "configserver",
+                        "",
+                        "spring.profiles.active=native",
+                        "spring.cloud.config.server.native.search-locations=classpath:/served/"));
     }
 
     @AfterEach
@@ -66,12 +62,8 @@ class ConfigServerTest {
     }
 
     @Test
-    void aTestDoesNotNeedTheKeyOfTheClusterInItsConfigurationFile(@TempDir Path directory)
-            throws IOException {
-        Path file =
-                Files.writeString(
-                        directory.resolve("application.yaml"),
-                        """
+    void aTestDoesNotNeedTheKeyOfTheClusterInItsConfigurationFile(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("application.yaml"), """
                 spring.config.import: "optional:configserver:"
                 gossip.discovery: {cluster: shop, security.key-file: missing.key}
                 """);
@@ -87,35 +79,29 @@ class ConfigServerTest {
         String way = "spring.cloud.bootstrap.enabled=true";
         try (ConfigurableApplicationContext running = client(serverAddress(), way)) {
             await().atMost(Servers.LIMIT)
-                    .until(
-                            () ->
-                                    !running.getBean(DiscoveryClient.class)
-                                            .getInstances("configserver")
-                                            .isEmpty());
+                    .until(() -> !running.getBean(DiscoveryClient.class)
+                            .getInstances("configserver")
+                            .isEmpty());
 
             assertThat(greeting("127.0.0.1:1", way)).isEqualTo(GREETING);
         }
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"spring.config.import=configserver:", "spring.cloud.bootstrap.enabled=true"})
+    @ValueSource(strings = {"spring.config.import=configserver:", "spring.cloud.bootstrap.enabled=true"})
     void withGossipSwitchedOffTheServerIsFoundAtTheFallback(String way) {
-        String fallback =
-                "gossip.discovery.load-balancer.fallback=http://127.0.0.1:"
-                        + server.getEnvironment().getProperty("local.server.port");
-        try (ConfigurableApplicationContext client =
-                new SpringApplicationBuilder(Application.class)
-                        .registerShutdownHook(false)
-                        .run(
-                                servers.arguments(
-                                        "shop",
-                                        Set.of(),
-                                        way,
-                                        fallback,
-                                        "gossip.discovery.enabled=false",
-                                        "spring.cloud.config.enabled=true",
-                                        "spring.cloud.config.discovery.enabled=true"))) {
+        String fallback = "gossip.discovery.load-balancer.fallback=http://127.0.0.1:"
+                + server.getEnvironment().getProperty("local.server.port");
+        try (ConfigurableApplicationContext client = new SpringApplicationBuilder(Application.class)
+                .registerShutdownHook(false)
+                .run(servers.arguments(
+                        "shop",
+                        Set.of(),
+                        way,
+                        fallback,
+                        "gossip.discovery.enabled=false",
+                        "spring.cloud.config.enabled=true",
+                        "spring.cloud.config.discovery.enabled=true"))) {
             assertThat(client.getEnvironment().getProperty("greeting")).isEqualTo(GREETING);
         }
     }
@@ -124,49 +110,34 @@ class ConfigServerTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     @ExtendWith(OutputCaptureExtension.class)
-    void theKeyOfTheClusterCanBeAnEncryptedValue(
-            boolean serverDecrypts, @TempDir Path directory, CapturedOutput output)
+    void theKeyOfTheClusterCanBeAnEncryptedValue(boolean serverDecrypts, @TempDir Path directory, CapturedOutput output)
             throws IOException {
         String secret = new EncryptorFactory().create("password").encrypt(EncryptionKey.generate());
-        Files.writeString(
-                directory.resolve("shop.properties"),
-                "gossip.discovery.security.key={cipher}" + secret);
-        try (ConfigurableApplicationContext encrypting =
-                        new SpringApplicationBuilder(
-                                        Application.class, HabitsTest.ConfigServer.class)
-                                .registerShutdownHook(false)
-                                .run(
-                                        arguments(
-                                                "configserver",
-                                                "",
-                                                "spring.profiles.active=native",
-                                                "encrypt.key=password",
-                                                "spring.cloud.config.server.encrypt.enabled="
-                                                        + serverDecrypts,
-                                                "spring.cloud.config.server.native.search-locations="
-                                                        + directory.toUri()));
-                ConfigurableApplicationContext client =
-                        new SpringApplicationBuilder(Application.class)
-                                .registerShutdownHook(false)
-                                .run(
-                                        arguments(
-                                                "shop",
-                                                "",
-                                                "spring.cloud.config.enabled=true",
-                                                serverDecrypts
-                                                        ? "encrypt.fail-on-error=true"
-                                                        : "encrypt.key=password",
-                                                "spring.config.import=configserver:http://127.0.0.1:"
-                                                        + encrypting
-                                                                .getEnvironment()
-                                                                .getProperty(
-                                                                        "local.server.port")))) {
-            assertThat(
-                            client.getBean(NodeLifecycle.class)
-                                    .discovery()
-                                    .diagnostics()
-                                    .encryption()
-                                    .acceptsPlain())
+        Files.writeString(directory.resolve("shop.properties"), "gossip.discovery.security.key={cipher}" + secret);
+        try (ConfigurableApplicationContext encrypting = new SpringApplicationBuilder(
+                                Application.class, HabitsTest.ConfigServer.class)
+                        .registerShutdownHook(false)
+                        .run(arguments(
+                                "configserver",
+                                "",
+                                "spring.profiles.active=native",
+                                "encrypt.key=password",
+                                "spring.cloud.config.server.encrypt.enabled=" + serverDecrypts,
+                                "spring.cloud.config.server.native.search-locations=" + directory.toUri()));
+                ConfigurableApplicationContext client = new SpringApplicationBuilder(Application.class)
+                        .registerShutdownHook(false)
+                        .run(arguments(
+                                "shop",
+                                "",
+                                "spring.cloud.config.enabled=true",
+                                serverDecrypts ? "encrypt.fail-on-error=true" : "encrypt.key=password",
+                                "spring.config.import=configserver:http://127.0.0.1:"
+                                        + encrypting.getEnvironment().getProperty("local.server.port")))) {
+            assertThat(client.getBean(NodeLifecycle.class)
+                            .discovery()
+                            .diagnostics()
+                            .encryption()
+                            .acceptsPlain())
                     .isFalse();
 
             client.getBean(ContextRefresher.class).refresh();
@@ -184,13 +155,12 @@ class ConfigServerTest {
     private ConfigurableApplicationContext client(String seed, String way) {
         return new SpringApplicationBuilder(Application.class)
                 .registerShutdownHook(false)
-                .run(
-                        arguments(
-                                "shop",
-                                seed,
-                                way,
-                                "spring.cloud.config.enabled=true",
-                                "spring.cloud.config.discovery.enabled=true"));
+                .run(arguments(
+                        "shop",
+                        seed,
+                        way,
+                        "spring.cloud.config.enabled=true",
+                        "spring.cloud.config.discovery.enabled=true"));
     }
 
     private String serverAddress() {

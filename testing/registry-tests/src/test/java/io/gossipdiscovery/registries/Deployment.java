@@ -3,29 +3,25 @@ package io.gossipdiscovery.registries;
 import static io.gossipdiscovery.registries.Registry.EUREKA;
 import static io.gossipdiscovery.registries.Registry.GOSSIP;
 import static io.gossipdiscovery.registries.Servers.LIMIT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.netflix.appinfo.EurekaInstanceConfig;
 import com.netflix.appinfo.InstanceInfo;
 import com.netflix.discovery.EurekaClient;
-
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.node.GossipNode;
-
-import org.awaitility.core.ThrowingRunnable;
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.test.util.AopTestUtils;
-import org.springframework.test.util.ReflectionTestUtils;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.awaitility.core.ThrowingRunnable;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.util.AopTestUtils;
+import org.springframework.test.util.ReflectionTestUtils;
 
 /**
  * Applications whose view of each other depends only on the order of the test's steps. Eureka's
@@ -58,21 +54,19 @@ final class Deployment implements AutoCloseable {
     }
 
     App start(String service, Set<Registry> registries, String hostInEureka, int port) {
-        String[] arguments =
-                servers.arguments(
-                        service,
-                        registries,
-                        "server.port=" + port,
-                        "eureka.instance.hostname=" + hostInEureka,
-                        "eureka.client.registry-fetch-interval-seconds=86400",
-                        "management.endpoints.web.exposure.include=serviceregistry",
-                        "spring.cloud.loadbalancer.cache.enabled=false",
-                        "gossip.discovery.load-balancer.retry=false",
-                        "gossip.discovery.shutdown.drain=0s");
-        ConfigurableApplicationContext context =
-                new SpringApplicationBuilder(Application.class)
-                        .registerShutdownHook(false)
-                        .run(arguments);
+        String[] arguments = servers.arguments(
+                service,
+                registries,
+                "server.port=" + port,
+                "eureka.instance.hostname=" + hostInEureka,
+                "eureka.client.registry-fetch-interval-seconds=86400",
+                "management.endpoints.web.exposure.include=serviceregistry",
+                "spring.cloud.loadbalancer.cache.enabled=false",
+                "gossip.discovery.load-balancer.retry=false",
+                "gossip.discovery.shutdown.drain=0s");
+        ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
+                .registerShutdownHook(false)
+                .run(arguments);
         App app = new App(service, registries, context);
         services.add(service);
         running.add(app);
@@ -101,14 +95,11 @@ final class Deployment implements AutoCloseable {
     /** Brings the caches of all Eureka clients up to date. */
     void fetch() {
         for (App caller : runningWith(EUREKA)) {
-            EurekaClient client =
-                    AopTestUtils.getUltimateTargetObject(
-                            caller.context.getBean(EurekaClient.class));
-            eventually(
-                    () -> {
-                        ReflectionTestUtils.invokeMethod(client, "refreshRegistry");
-                        services.forEach(service -> assertUpToDate(client, service));
-                    });
+            EurekaClient client = AopTestUtils.getUltimateTargetObject(caller.context.getBean(EurekaClient.class));
+            eventually(() -> {
+                ReflectionTestUtils.invokeMethod(client, "refreshRegistry");
+                services.forEach(service -> assertUpToDate(client, service));
+            });
         }
     }
 

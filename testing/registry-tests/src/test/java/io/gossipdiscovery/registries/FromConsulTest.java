@@ -3,18 +3,16 @@ package io.gossipdiscovery.registries;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.context.ConfigurableApplicationContext;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.ConfigurableApplicationContext;
 
 @Tag("release")
 class FromConsulTest extends Rollouts {
@@ -30,8 +28,7 @@ class FromConsulTest extends Rollouts {
         HttpServer proxy = countingProxy(requests);
         try {
             for (Set<Registry> registries : List.of(old, both)) {
-                ConfigurableApplicationContext caller =
-                        callerBehind(proxy, registries, "1h", isReactive);
+                ConfigurableApplicationContext caller = callerBehind(proxy, registries, "1h", isReactive);
                 requests.set(0);
 
                 assertThat(calls(caller)).containsOnly(port);
@@ -62,20 +59,17 @@ class FromConsulTest extends Rollouts {
     private HttpServer countingProxy(AtomicInteger requests) throws IOException {
         String consul = "http://127.0.0.1:" + servers.consulPort();
         HttpServer proxy = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        proxy.createContext(
-                "/",
-                exchange -> {
-                    requests.incrementAndGet();
-                    try (exchange;
-                            var answer =
-                                    URI.create(consul + exchange.getRequestURI())
-                                            .toURL()
-                                            .openStream()) {
-                        exchange.getResponseHeaders().add("Content-Type", "application/json");
-                        exchange.sendResponseHeaders(200, 0);
-                        answer.transferTo(exchange.getResponseBody());
-                    }
-                });
+        proxy.createContext("/", exchange -> {
+            requests.incrementAndGet();
+            try (exchange;
+                    var answer = URI.create(consul + exchange.getRequestURI())
+                            .toURL()
+                            .openStream()) {
+                exchange.getResponseHeaders().add("Content-Type", "application/json");
+                exchange.sendResponseHeaders(200, 0);
+                answer.transferTo(exchange.getResponseBody());
+            }
+        });
         proxy.start();
         return proxy;
     }

@@ -5,17 +5,9 @@ import static io.gossipdiscovery.registries.FromEurekaTest.Event.FETCH;
 import static io.gossipdiscovery.registries.FromEurekaTest.Event.START;
 import static io.gossipdiscovery.registries.FromEurekaTest.Event.START_ON_SAME_PORT;
 import static io.gossipdiscovery.registries.FromEurekaTest.Event.STOP;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.registries.Deployment.App;
-
-import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -24,6 +16,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * Compares each step of the migration with a control, which is the same replacement of an instance
@@ -101,8 +98,9 @@ class FromEurekaTest extends Rollouts {
     }
 
     private void compare(Procedure... procedures) {
-        List<App> callers =
-                Stream.of(old, both, gossip).map(it -> deployment.start("client", it)).toList();
+        List<App> callers = Stream.of(old, both, gossip)
+                .map(it -> deployment.start("client", it))
+                .toList();
         deployment.start(service, old);
         deployment.fetch();
 
@@ -114,21 +112,18 @@ class FromEurekaTest extends Rollouts {
     }
 
     private void compareEachStep(Procedure procedure, List<App> callers, SoftAssertions softly) {
-        List<Integer> control =
-                replace(service, old, procedure, () -> lost(callers.get(0), service));
+        List<Integer> control = replace(service, old, procedure, () -> lost(callers.get(0), service));
         System.out.printf("%s: Eureka alone loses %s%n", procedure, control);
         assertThat(control).contains(2 * CALLS).endsWith(0);
 
         for (Set<Registry> next : List.of(both, both, gossip, both, old)) {
             Set<Registry> former = instanceOf(service).registries();
             // The guide permits the callers that share a registry with both versions.
-            List<App> permitted =
-                    callers.stream()
-                            .filter(it -> !Collections.disjoint(it.registries(), former))
-                            .filter(it -> !Collections.disjoint(it.registries(), next))
-                            .toList();
-            List<Map<Set<Registry>, Integer>> losses =
-                    replace(service, next, procedure, () -> lostByEach(permitted));
+            List<App> permitted = callers.stream()
+                    .filter(it -> !Collections.disjoint(it.registries(), former))
+                    .filter(it -> !Collections.disjoint(it.registries(), next))
+                    .toList();
+            List<Map<Set<Registry>, Integer>> losses = replace(service, next, procedure, () -> lostByEach(permitted));
             String step = "%s: %s to %s loses %s".formatted(procedure, former, next, losses);
             System.out.println(step);
             for (int i = 0; i < control.size(); i++) {
@@ -140,16 +135,14 @@ class FromEurekaTest extends Rollouts {
     }
 
     /** Replaces the sole instance of a service, and returns a measurement after each event. */
-    private <T> List<T> replace(
-            String name, Set<Registry> next, Procedure procedure, Supplier<T> measurement) {
+    private <T> List<T> replace(String name, Set<Registry> next, Procedure procedure, Supplier<T> measurement) {
         App former = instanceOf(name);
         int port = former.port();
         List<T> results = new ArrayList<>();
         for (Event event : procedure.events) {
             switch (event) {
                 case START -> deployment.start(name, next, procedure.hostInEureka, 0);
-                case START_ON_SAME_PORT ->
-                        deployment.start(name, next, procedure.hostInEureka, port);
+                case START_ON_SAME_PORT -> deployment.start(name, next, procedure.hostInEureka, port);
                 case DRAIN -> deployment.drain(former);
                 case STOP -> deployment.stop(former);
                 case FETCH -> deployment.fetch();

@@ -6,12 +6,24 @@ import static io.gossipdiscovery.registries.Application.port;
 import static io.gossipdiscovery.registries.Registry.EUREKA;
 import static io.gossipdiscovery.registries.Registry.GOSSIP;
 import static io.gossipdiscovery.registries.Servers.LIMIT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.processes.ChildProcess;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.apache.catalina.startup.Tomcat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -41,21 +53,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.web.bind.annotation.GetMapping;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Arrays;
-import java.util.Deque;
-import java.util.EnumMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
-
 /**
  * The same applications run with a real Eureka server and with gossip. They use only the API of
  * Spring Cloud. Where a test names a registry, the two differ on purpose, and migrate.md says so.
@@ -68,21 +65,19 @@ class HabitsTest {
     /**
      * For each registry, an instance of "stock" that runs during all tests, and looks at others.
      */
-    private static final Map<Registry, ConfigurableApplicationContext> STOCK =
-            new EnumMap<>(Registry.class);
+    private static final Map<Registry, ConfigurableApplicationContext> STOCK = new EnumMap<>(Registry.class);
 
     private final Registry registry;
     private final ConfigurableApplicationContext stock;
     private final String name = "shop-" + UUID.randomUUID().toString().substring(0, 8);
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     HabitsTest(Registry registry) {
         this.registry = registry;
-        stock =
-                STOCK.computeIfAbsent(
-                        registry, it -> builder().run(SERVERS.arguments("stock", Set.of(it))));
+        stock = STOCK.computeIfAbsent(registry, it -> builder().run(SERVERS.arguments("stock", Set.of(it))));
         awaitListed("stock", instance -> true);
     }
 
@@ -103,16 +98,13 @@ class HabitsTest {
     void beansFindAndCallOthersAndKnowTheirPortWhileTheyAreCreated() {
         int port = freePort();
 
-        ConfigurableApplicationContext shop =
-                start(builder(EarlyBeans.class), "server.port=" + port);
+        ConfigurableApplicationContext shop = start(builder(EarlyBeans.class), "server.port=" + port);
 
-        assertThat(shop.getBean(Early.class))
-                .isEqualTo(new Early(List.of(port(stock)), port(stock), port));
+        assertThat(shop.getBean(Early.class)).isEqualTo(new Early(List.of(port(stock)), port(stock), port));
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"spring.config.import=configserver:", "spring.cloud.bootstrap.enabled=true"})
+    @ValueSource(strings = {"spring.config.import=configserver:", "spring.cloud.bootstrap.enabled=true"})
     void theConfigServerIsFoundByDiscovery(String way) {
         String server = "config-" + name;
         start(
@@ -122,21 +114,18 @@ class HabitsTest {
                 "spring.cloud.config.server.native.search-locations=classpath:/served/");
         awaitListed(server, instance -> true);
 
-        ConfigurableApplicationContext shop =
-                start(
-                        builder(),
-                        way,
-                        "spring.cloud.config.enabled=true",
-                        "spring.cloud.config.fail-fast=true",
-                        "spring.cloud.config.discovery.enabled=true",
-                        "spring.cloud.config.discovery.service-id=" + server);
+        ConfigurableApplicationContext shop = start(
+                builder(),
+                way,
+                "spring.cloud.config.enabled=true",
+                "spring.cloud.config.fail-fast=true",
+                "spring.cloud.config.discovery.enabled=true",
+                "spring.cloud.config.discovery.service-id=" + server);
 
-        assertThat(shop.getEnvironment().getProperty("greeting"))
-                .isEqualTo("from the Config Server");
+        assertThat(shop.getEnvironment().getProperty("greeting")).isEqualTo("from the Config Server");
         if (way.contains("import")) { // Consul's jars break each refresh of a bootstrap context
             operate(shop, "refresh", Map.of());
-            assertThat(shop.getEnvironment().getProperty("greeting"))
-                    .isEqualTo("from the Config Server");
+            assertThat(shop.getEnvironment().getProperty("greeting")).isEqualTo("from the Config Server");
         }
     }
 
@@ -155,14 +144,11 @@ class HabitsTest {
 
     @Test
     void callersSeeChangedSettingsAfterARefresh() throws IOException {
-        String settings =
-                registry == EUREKA
-                        ? "eureka.instance.metadata-map.weight=%d\neureka.instance.metadata-map.zone=%s"
-                        : "gossip.discovery.metadata.weight=%d\ngossip.discovery.zone=%s";
-        Path file =
-                Files.writeString(folder.resolve("shop.properties"), settings.formatted(1, "a"));
-        ConfigurableApplicationContext shop =
-                start(builder(), "spring.config.import=" + file.toUri());
+        String settings = registry == EUREKA
+                ? "eureka.instance.metadata-map.weight=%d\neureka.instance.metadata-map.zone=%s"
+                : "gossip.discovery.metadata.weight=%d\ngossip.discovery.zone=%s";
+        Path file = Files.writeString(folder.resolve("shop.properties"), settings.formatted(1, "a"));
+        ConfigurableApplicationContext shop = start(builder(), "spring.config.import=" + file.toUri());
         awaitListed(name, has("weight", "1").and(has("zone", "a")));
 
         Files.writeString(file, settings.formatted(9, "b"));
@@ -188,17 +174,14 @@ class HabitsTest {
     void aRunnerThatDoesNotReturnKeepsCallersAwayOnlyWithGossip() {
         CompletableFuture<Void> isRunning = new CompletableFuture<>();
         CompletableFuture<Void> mayReturn = new CompletableFuture<>();
-        ApplicationRunner runner =
-                arguments -> {
-                    isRunning.complete(null);
-                    mayReturn.join();
-                };
+        ApplicationRunner runner = arguments -> {
+            isRunning.complete(null);
+            mayReturn.join();
+        };
         ApplicationContextInitializer<GenericApplicationContext> withRunner =
                 context -> context.registerBean(ApplicationRunner.class, () -> runner);
-        CompletableFuture<?> shop =
-                CompletableFuture.runAsync(
-                        () -> start(builder().initializers(withRunner)),
-                        work -> new Thread(work).start());
+        CompletableFuture<?> shop = CompletableFuture.runAsync(
+                () -> start(builder().initializers(withRunner)), work -> new Thread(work).start());
         try {
             await().atMost(LIMIT).until(isRunning::isDone);
             if (registry == GOSSIP) {
@@ -218,7 +201,8 @@ class HabitsTest {
     @Test
     void theManagementPortIsPublishedAndWithGossipAlsoTheTlsThatItInherits() throws Exception {
         Path keys = folder.resolve("keys.p12");
-        String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+        String keytool =
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
         ChildProcess.runOrFail(
                 "",
                 List.of(
@@ -242,18 +226,16 @@ class HabitsTest {
 
         awaitListed(
                 name,
-                has("management.port", "" + port)
-                        .and(has("management.scheme", registry == GOSSIP ? "https" : null)));
+                has("management.port", "" + port).and(has("management.scheme", registry == GOSSIP ? "https" : null)));
     }
 
     @Test
     void aChildContextThatClosesIsGoneAndItsSiblingStays() {
-        ConfigurableApplicationContext parent =
-                start(
-                        new SpringApplicationBuilder(Parent.class).web(WebApplicationType.NONE),
-                        "spring.application.name=parent",
-                        "spring.cloud.refresh.enabled=false",
-                        "eureka.client.enabled=false");
+        ConfigurableApplicationContext parent = start(
+                new SpringApplicationBuilder(Parent.class).web(WebApplicationType.NONE),
+                "spring.application.name=parent",
+                "spring.cloud.refresh.enabled=false",
+                "eureka.client.enabled=false");
         String refresh = "spring.cloud.refresh.enabled=true"; // Eureka needs it in its own context
         ConfigurableApplicationContext first =
                 start(builder().parent(parent), "spring.application.name=first-" + name, refresh);
@@ -279,40 +261,32 @@ class HabitsTest {
         started.push(tomcat::destroy);
         int port = tomcat.getConnector().getLocalPort();
         String[] arguments = SERVERS.arguments(name, Set.of(registry), "server.port=" + port);
-        SpringBootServletInitializer war =
-                new SpringBootServletInitializer() {
-                    @Override
-                    protected SpringApplicationBuilder configure(SpringApplicationBuilder builder) {
-                        return builder.sources(Application.class)
-                                .properties(
-                                        Arrays.stream(arguments)
-                                                .map(it -> it.substring(2))
-                                                .toArray(String[]::new));
-                    }
-                };
+        SpringBootServletInitializer war = new SpringBootServletInitializer() {
+            @Override
+            protected SpringApplicationBuilder configure(SpringApplicationBuilder builder) {
+                return builder.sources(Application.class)
+                        .properties(Arrays.stream(arguments)
+                                .map(it -> it.substring(2))
+                                .toArray(String[]::new));
+            }
+        };
         tomcat.addContext("/shop", folder.toString())
                 .addServletContainerInitializer((types, servlet) -> war.onStartup(servlet), null);
         tomcat.start();
         started.push(tomcat::stop);
 
-        awaitListed(
-                name,
-                has("management.port", "" + port).and(instance -> instance.getPort() == port));
+        awaitListed(name, has("management.port", "" + port).and(instance -> instance.getPort() == port));
         if (registry == GOSSIP) { // Eureka's client does not know the path
             awaitListed(name, has("management.context-path", "/shop/actuator"));
         }
     }
 
     private static SpringApplicationBuilder builder(Class<?>... more) {
-        return new SpringApplicationBuilder(Application.class)
-                .sources(more)
-                .registerShutdownHook(false);
+        return new SpringApplicationBuilder(Application.class).sources(more).registerShutdownHook(false);
     }
 
-    private ConfigurableApplicationContext start(
-            SpringApplicationBuilder builder, String... settings) {
-        ConfigurableApplicationContext context =
-                builder.run(SERVERS.arguments(name, Set.of(registry), settings));
+    private ConfigurableApplicationContext start(SpringApplicationBuilder builder, String... settings) {
+        ConfigurableApplicationContext context = builder.run(SERVERS.arguments(name, Set.of(registry), settings));
         started.push(context);
         return context;
     }
@@ -323,16 +297,15 @@ class HabitsTest {
 
     private void awaitListed(String service, Predicate<ServiceInstance> isAsExpected) {
         await().atMost(LIMIT)
-                .untilAsserted(
-                        () ->
-                                assertThat(discovery().getInstances(service))
-                                        .singleElement()
-                                        .matches(isAsExpected));
+                .untilAsserted(() -> assertThat(discovery().getInstances(service))
+                        .singleElement()
+                        .matches(isAsExpected));
     }
 
     private void awaitGone(String service) {
         await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(discovery().getInstances(service)).isEmpty());
+                .untilAsserted(
+                        () -> assertThat(discovery().getInstances(service)).isEmpty());
     }
 
     private static Predicate<ServiceInstance> has(String key, String value) {
@@ -353,7 +326,9 @@ class HabitsTest {
         @Bean
         Early early(DiscoveryClient client, Stock stock, Registration own) {
             return new Early(
-                    client.getInstances("stock").stream().map(ServiceInstance::getPort).toList(),
+                    client.getInstances("stock").stream()
+                            .map(ServiceInstance::getPort)
+                            .toList(),
                     Integer.parseInt(stock.port()),
                     own.getPort());
         }

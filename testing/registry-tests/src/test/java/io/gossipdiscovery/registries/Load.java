@@ -1,12 +1,9 @@
 package io.gossipdiscovery.registries;
 
 import static io.gossipdiscovery.registries.Servers.LIMIT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
-
-import org.springframework.context.ConfigurableApplicationContext;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /** Calls a service up to 200 times a second, one call after the other. */
 final class Load implements AutoCloseable {
@@ -55,18 +53,16 @@ final class Load implements AutoCloseable {
     /** Waits until exactly these ports get the calls, each within 10 points of an even share. */
     void awaitEvenShares(List<Integer> ports) {
         int start = answers.size();
-        await().atMost(LIMIT)
-                .untilAsserted(
-                        () -> {
-                            List<Integer> all = List.copyOf(answers);
-                            assertThat(all.size()).isGreaterThanOrEqualTo(start + WINDOW);
-                            List<Integer> last = all.subList(all.size() - WINDOW, all.size());
-                            assertThat(last).hasSameElementsAs(ports);
-                            for (int port : ports) {
-                                assertThat(100.0 * Collections.frequency(last, port) / WINDOW)
-                                        .isCloseTo(100.0 / ports.size(), within(10.0));
-                            }
-                        });
+        await().atMost(LIMIT).untilAsserted(() -> {
+            List<Integer> all = List.copyOf(answers);
+            assertThat(all.size()).isGreaterThanOrEqualTo(start + WINDOW);
+            List<Integer> last = all.subList(all.size() - WINDOW, all.size());
+            assertThat(last).hasSameElementsAs(ports);
+            for (int port : ports) {
+                assertThat(100.0 * Collections.frequency(last, port) / WINDOW)
+                        .isCloseTo(100.0 / ports.size(), within(10.0));
+            }
+        });
     }
 
     List<String> failures() {

@@ -1,25 +1,12 @@
 package io.gossipdiscovery.registries;
 
 import static io.gossipdiscovery.processes.Ports.freePort;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossipdiscovery.processes.ChildProcess;
 import io.gossipdiscovery.spring.node.GossipNode;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.cloud.client.loadbalancer.LoadBalanced;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
-import org.springframework.web.client.RestClient;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,6 +21,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.web.client.RestClient;
 
 /** Restarts Python servers and their agents, one after the other, while Spring calls them. */
 class ProgramRestartTest {
@@ -41,8 +38,7 @@ class ProgramRestartTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
     /** Has one thread, and ends at once on SIGTERM. Answers with its name. */
-    private static final String SERVER =
-            """
+    private static final String SERVER = """
             import sys
             from http.server import BaseHTTPRequestHandler, HTTPServer
 
@@ -68,7 +64,8 @@ class ProgramRestartTest {
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService load = Executors.newScheduledThreadPool(2);
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private record Program(ChildProcess server, ChildProcess agent) {}
 
@@ -101,10 +98,9 @@ class ProgramRestartTest {
             Program[] old = {run(seed, ports[0], "old-0"), run(seed, ports[1], "old-1")};
             await().atMost(LIMIT)
                     .until(() -> node.discovery().select("orders").instances().size() == 2);
-            RestClient orders =
-                    caller.getBean("balanced", RestClient.Builder.class)
-                            .baseUrl("http://orders/")
-                            .build();
+            RestClient orders = caller.getBean("balanced", RestClient.Builder.class)
+                    .baseUrl("http://orders/")
+                    .build();
             callOften(orders, false);
             callOften(orders, true);
             awaitCalls("old-0");
@@ -118,7 +114,8 @@ class ProgramRestartTest {
             }
 
             load.shutdown();
-            assertThat(load.awaitTermination(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(load.awaitTermination(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
             System.out.println("Answers: " + answers + ", failed calls: " + failures.size());
             assertThat(failures).isEmpty();
         }
@@ -145,33 +142,29 @@ class ProgramRestartTest {
         agent.addAll(List.of("--seed", seed, "--bind-port", "0"));
         agent.addAll(List.of("--service", "orders=" + port, "--health", "/"));
         return new Program(
-                start(List.of("python3", "-c", SERVER, "" + port, name), name),
-                start(agent, name + "-agent"));
+                start(List.of("python3", "-c", SERVER, "" + port, name), name), start(agent, name + "-agent"));
     }
 
     private ChildProcess start(List<String> command, String name) throws IOException {
-        ChildProcess process =
-                ChildProcess.start(new ProcessBuilder(command), folder.resolve(name));
+        ChildProcess process = ChildProcess.start(new ProcessBuilder(command), folder.resolve(name));
         processes.add(process);
         return process;
     }
 
     /** A POST gets no retry, so it shows each failure. */
     private void callOften(RestClient orders, boolean isPost) {
-        Runnable call =
-                () -> {
-                    try {
-                        var request = isPost ? orders.post().body("order") : orders.get();
-                        answers.merge(request.retrieve().body(String.class), 1, Integer::sum);
-                    } catch (RuntimeException e) {
-                        failures.add((isPost ? "POST: " : "GET: ") + e);
-                    }
-                };
+        Runnable call = () -> {
+            try {
+                var request = isPost ? orders.post().body("order") : orders.get();
+                answers.merge(request.retrieve().body(String.class), 1, Integer::sum);
+            } catch (RuntimeException e) {
+                failures.add((isPost ? "POST: " : "GET: ") + e);
+            }
+        };
         load.scheduleWithFixedDelay(call, 0, 2, TimeUnit.MILLISECONDS);
     }
 
     private void awaitCalls(String name) {
-        await().atMost(LIMIT)
-                .until(() -> answers.getOrDefault(name, 0) >= 20 || !failures.isEmpty());
+        await().atMost(LIMIT).until(() -> answers.getOrDefault(name, 0) >= 20 || !failures.isEmpty());
     }
 }

@@ -4,13 +4,18 @@ import static io.gossipdiscovery.registries.Application.operate;
 import static io.gossipdiscovery.registries.Application.port;
 import static io.gossipdiscovery.registries.Registry.GOSSIP;
 import static io.gossipdiscovery.registries.Servers.LIMIT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -25,14 +30,6 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
-
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.UUID;
-import java.util.stream.IntStream;
 
 /** A service and its caller move from another registry to gossip, as migrate.md describes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -89,8 +86,7 @@ abstract class Rollouts {
     }
 
     /** Replaces one instance after the other. An operator takes each out of service first. */
-    private void roll(
-            List<ConfigurableApplicationContext> instances, Set<Registry> next, Load load) {
+    private void roll(List<ConfigurableApplicationContext> instances, Set<Registry> next, Load load) {
         for (int i = 0; i < 3; i++) {
             instances.add(instance(next));
             load.awaitEvenShares(ports(instances));
@@ -123,7 +119,8 @@ abstract class Rollouts {
         ((WebServerApplicationContext) crashes).getWebServer().stop();
         crashes.getBean(NodeLifecycle.class).close();
         await().atMost(LIMIT)
-                .until(() -> after.getBean(GossipNode.class).catalog().all(service).isEmpty());
+                .until(() ->
+                        after.getBean(GossipNode.class).catalog().all(service).isEmpty());
 
         assertThat(calls(after)).containsOnly(port(stays));
         assertThat(Collections.frequency(calls(before), Load.FAILED)).isEqualTo(20);
@@ -133,8 +130,7 @@ abstract class Rollouts {
     @Tag("release")
     void aStatusReachesCallersThatKnowOnlyOneRegistry() {
         List<ConfigurableApplicationContext> instances = List.of(instance(both), instance(both));
-        List<ConfigurableApplicationContext> callers =
-                List.of(caller(old), caller(both), caller(Set.of(GOSSIP)));
+        List<ConfigurableApplicationContext> callers = List.of(caller(old), caller(both), caller(Set.of(GOSSIP)));
         callers.forEach(caller -> awaitCalled(caller, instances));
 
         operate(instances.get(0), "serviceregistry", Map.of("status", "OUT_OF_SERVICE"));
@@ -154,8 +150,7 @@ abstract class Rollouts {
         awaitCalled(caller, instances);
 
         ConfigurableApplicationContext first = instances.get(0);
-        first.getBean(ServiceRegistry.class)
-                .setStatus(first.getBean(Registration.class), "OUT_OF_SERVICE");
+        first.getBean(ServiceRegistry.class).setStatus(first.getBean(Registration.class), "OUT_OF_SERVICE");
 
         awaitCalled(caller, instances.subList(1, 2));
     }
@@ -168,12 +163,10 @@ abstract class Rollouts {
         return start("caller", registries, settings);
     }
 
-    private ConfigurableApplicationContext start(
-            String name, Set<Registry> registries, String... settings) {
-        ConfigurableApplicationContext context =
-                new SpringApplicationBuilder(Application.class)
-                        .registerShutdownHook(false)
-                        .run(servers.arguments(name, registries, settings));
+    private ConfigurableApplicationContext start(String name, Set<Registry> registries, String... settings) {
+        ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
+                .registerShutdownHook(false)
+                .run(servers.arguments(name, registries, settings));
         started.add(context);
         return context;
     }
@@ -182,31 +175,25 @@ abstract class Rollouts {
     void awaitListedByOldRegistry(ConfigurableApplicationContext caller, int count) {
         await().atMost(LIMIT)
                 .untilAsserted(
-                        () ->
-                                assertThat(
-                                                caller.getBean(DiscoveryClient.class)
-                                                        .getInstances(service))
-                                        .extracting(ServiceInstance::getHost)
-                                        .isEqualTo(Collections.nCopies(count, "localhost")));
+                        () -> assertThat(caller.getBean(DiscoveryClient.class).getInstances(service))
+                                .extracting(ServiceInstance::getHost)
+                                .isEqualTo(Collections.nCopies(count, "localhost")));
     }
 
-    private void awaitCalled(
-            ConfigurableApplicationContext caller, List<ConfigurableApplicationContext> instances) {
-        await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(calls(caller)).hasSameElementsAs(ports(instances)));
+    private void awaitCalled(ConfigurableApplicationContext caller, List<ConfigurableApplicationContext> instances) {
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(calls(caller)).hasSameElementsAs(ports(instances)));
     }
 
     /** Makes 30 calls, and returns the port that has answered each. */
     List<Integer> calls(ConfigurableApplicationContext caller) {
         return IntStream.range(0, 30)
-                .mapToObj(
-                        i -> {
-                            try {
-                                return Application.call(caller, service);
-                            } catch (RuntimeException e) {
-                                return Load.FAILED;
-                            }
-                        })
+                .mapToObj(i -> {
+                    try {
+                        return Application.call(caller, service);
+                    } catch (RuntimeException e) {
+                        return Load.FAILED;
+                    }
+                })
                 .toList();
     }
 

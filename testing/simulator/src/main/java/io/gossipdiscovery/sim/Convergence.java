@@ -3,11 +3,9 @@ package io.gossipdiscovery.sim;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.sim.history.Generation;
 import io.gossipdiscovery.sim.history.Views;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares what nodes of one cluster know with the truth. A node must see exactly these nodes as
@@ -37,7 +35,8 @@ final class Convergence {
      *
      * @param first this node is compared first, as it probably still does not know the truth
      */
-    @Nullable SimNode findDifferent(@Nullable SimNode first) {
+    @Nullable
+    SimNode findDifferent(@Nullable SimNode first) {
         if (first != null && nodes.contains(first) && difference(first) != null) {
             return first;
         }
@@ -68,16 +67,13 @@ final class Convergence {
             boolean isPaused = member.isAlive() && !member.isRunning();
             if (isExpected[member.index()]) {
                 Generation truth = member.generation();
-                long right =
-                        Views.rank(
-                                truth.id().generation(), truth.incarnation(), MemberStatus.ALIVE);
+                long right = Views.rank(truth.id().generation(), truth.incarnation(), MemberStatus.ALIVE);
                 if (known != right) {
                     return difference(member, Views.text(known), Views.text(right));
                 }
                 long version = node.metadataVersion(member.index());
                 if (version != truth.metadataVersion()) {
-                    return difference(
-                            member, "metadata " + version, "metadata " + truth.metadataVersion());
+                    return difference(member, "metadata " + version, "metadata " + truth.metadataVersion());
                 }
             } else if (!isPaused && status != null && status.isLive()) {
                 return difference(member, Views.text(known), "not running");

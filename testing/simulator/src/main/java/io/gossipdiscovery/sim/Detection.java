@@ -2,7 +2,6 @@ package io.gossipdiscovery.sim;
 
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
 import java.time.Duration;
 
 /**

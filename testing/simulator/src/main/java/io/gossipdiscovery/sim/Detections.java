@@ -3,7 +3,6 @@ package io.gossipdiscovery.sim;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.sim.history.Generation;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +25,9 @@ public final class Detections {
     }
 
     public List<Detection> of(MemberStatus status, Detection.Kind kind) {
-        return all.stream().filter(d -> d.status() == status && d.kind() == kind).toList();
+        return all.stream()
+                .filter(d -> d.status() == status && d.kind() == kind)
+                .toList();
     }
 
     /** Members that were seen as DEAD although they were running and reachable. */
@@ -70,8 +71,7 @@ public final class Detections {
 
     private Detection.Kind kind(SimNode node, SimNode member, Member after) {
         // The invariants were checked before: this generation exists.
-        Generation generation =
-                Objects.requireNonNull(world.generations().find(member.index(), after.id()));
+        Generation generation = Objects.requireNonNull(world.generations().find(member.index(), after.id()));
         if (generation.hasEnded() || generation.isLeaving()) {
             return Detection.Kind.CORRECT;
         }

@@ -10,7 +10,6 @@ import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Base64;
@@ -31,25 +30,18 @@ final class EncryptedSwim implements SwimProtocol.Factory {
 
     @Override
     public SwimProtocol create(
-            NodeId self,
-            NodeConfig config,
-            RandomGenerator random,
-            Outbox outbox,
-            MemberListener listener) {
+            NodeId self, NodeConfig config, RandomGenerator random, Outbox outbox, MemberListener listener) {
         // Random numbers of its own, so that the protocol behaves as it does without encryption.
         long seed = WireFormat.mix(self.address().hashCode() + WireFormat.mix(self.generation()));
-        PacketCipher cipher =
-                new PacketCipher(
-                        config.cluster(),
-                        KeyRing.parse(List.of(KEY), config.cluster()),
-                        new SplittableRandom(seed),
-                        () -> Instant.EPOCH,
-                        () -> 0);
-        return new SwimProtocol(
-                self, config, random, new EncryptedOutbox(outbox, cipher), listener) {
+        PacketCipher cipher = new PacketCipher(
+                config.cluster(),
+                KeyRing.parse(List.of(KEY), config.cluster()),
+                new SplittableRandom(seed),
+                () -> Instant.EPOCH,
+                () -> 0);
+        return new SwimProtocol(self, config, random, new EncryptedOutbox(outbox, cipher), listener) {
             @Override
-            public void receive(
-                    long nowNanos, TransportKind transport, Address from, ByteBuffer packet) {
+            public void receive(long nowNanos, TransportKind transport, Address from, ByteBuffer packet) {
                 ByteBuffer decrypted;
                 try {
                     decrypted = cipher.decrypt(transport, packet);

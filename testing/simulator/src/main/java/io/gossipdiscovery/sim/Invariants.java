@@ -19,11 +19,9 @@ import io.gossipdiscovery.sim.history.Generation;
 import io.gossipdiscovery.sim.history.Views;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.sim.runtime.SimFailure;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What must always hold, whatever the network does. A violation ends the simulation. Most checks
@@ -58,10 +56,7 @@ final class Invariants {
     }
 
     void checkPacket(SimNode sender, TransportKind transport, int bytes) {
-        int limit =
-                transport == TransportKind.UDP
-                        ? sender.config().get(PACKET_BYTES)
-                        : WireFormat.MAX_TCP_BYTES;
+        int limit = transport == TransportKind.UDP ? sender.config().get(PACKET_BYTES) : WireFormat.MAX_TCP_BYTES;
         if (bytes > limit + PacketCipher.ADDED_BYTES) {
             throw violation(sender, "sends %d bytes by %s, over %d", bytes, transport, limit);
         }
@@ -82,24 +77,18 @@ final class Invariants {
 
     void checkVisibility(SimNode node, Visibility visibility, int holders) {
         if (visibility.seen() > holders) {
-            throw violation(
-                    node, "reports %s, but only %d nodes have its metadata", visibility, holders);
+            throw violation(node, "reports %s, but only %d nodes have its metadata", visibility, holders);
         }
     }
 
     void checkNewId(SimNode node, NodeId before, NodeId after) {
-        if (!after.address().equals(before.address())
-                || after.generation() <= before.generation()) {
+        if (!after.address().equals(before.address()) || after.generation() <= before.generation()) {
             throw violation(node, "changes its id from %s to %s", before, after);
         }
     }
 
     /** Checks that a node reported why a member became SUSPECT or DEAD. */
-    void checkReason(
-            SimNode node,
-            @Nullable Member before,
-            @Nullable Member after,
-            Set<NodeOutput.Reason> reported) {
+    void checkReason(SimNode node, @Nullable Member before, @Nullable Member after, Set<NodeOutput.Reason> reported) {
         if (after == null
                 || after.status() != MemberStatus.SUSPECT && after.status() != MemberStatus.DEAD
                 || Views.rank(before) == Views.rank(after)) {
@@ -113,11 +102,11 @@ final class Invariants {
 
     /** Checks the decision of a node that a member is dead. */
     void checkDecision(SimNode node, Rumor.Dead dead, boolean hasProbeFailed) {
-        int nodes = (int) node.members().stream().filter(m -> m.status().isLive()).count();
+        int nodes =
+                (int) node.members().stream().filter(m -> m.status().isLive()).count();
         NodeId second = dead.secondReporter();
-        boolean isProven =
-                dead.evidence() == FailureEvidence.CONNECTION_REFUSED
-                        && (nodes <= 2 || second != null && !second.equals(dead.reporter()));
+        boolean isProven = dead.evidence() == FailureEvidence.CONNECTION_REFUSED
+                && (nodes <= 2 || second != null && !second.equals(dead.reporter()));
         boolean isReplaced = !memberOf(node, dead.about()).id().equals(dead.about());
         if (!hasProbeFailed && !isProven && !isReplaced) {
             throw violation(node, "declares a member dead without proof: %s", dead);
@@ -125,8 +114,7 @@ final class Invariants {
     }
 
     /** Checks that only members that ended are forgotten. */
-    void checkForgotten(
-            SimNode node, @Nullable Member before, @Nullable Member after, boolean isRejoining) {
+    void checkForgotten(SimNode node, @Nullable Member before, @Nullable Member after, boolean isRejoining) {
         if (after == null && !isRejoining && (before == null || before.status().isLive())) {
             throw violation(node, "forgets %s, which has not ended", before);
         }
@@ -204,8 +192,7 @@ final class Invariants {
         }
     }
 
-    private void checkMetadata(
-            SimNode node, SimNode member, @Nullable Member before, Member after) {
+    private void checkMetadata(SimNode node, SimNode member, @Nullable Member before, Member after) {
         boolean isSame = before != null && before.metadata().equals(after.metadata());
         if (after.metadata().isEmpty() || isSame) {
             return;
@@ -214,9 +201,7 @@ final class Invariants {
         if (!metadata.equals(generation(node, member, after.id()).metadata(metadata.version()))) {
             throw violation(node, "has metadata that the member never sent: %s", after);
         }
-        if (before != null
-                && before.id().equals(after.id())
-                && metadata.version() < Views.metadataVersion(before)) {
+        if (before != null && before.id().equals(after.id()) && metadata.version() < Views.metadataVersion(before)) {
             throw violation(node, "goes back to older metadata: %s", after);
         }
     }

@@ -17,14 +17,12 @@ import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Visibility;
 import io.gossipdiscovery.sim.history.ProcessEvents;
 import io.gossipdiscovery.sim.history.ProcessQueries;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Takes the packets and events of one process, checks them, and passes them on. */
 final class NodeOutput implements Outbox, MemberListener {
@@ -100,8 +98,9 @@ final class NodeOutput implements Outbox, MemberListener {
         world.invariants().checkPacket(node, transport, packet.remaining());
         if (node.cpu().isLimited()) {
             // The protocol reuses its buffer.
-            ByteBuffer copy =
-                    ByteBuffer.allocate(packet.remaining()).put(packet.duplicate()).flip();
+            ByteBuffer copy = ByteBuffer.allocate(packet.remaining())
+                    .put(packet.duplicate())
+                    .flip();
             node.cpu().output(() -> world.network().send(transport, node.index(), to, copy));
         } else {
             world.network().send(transport, node.index(), to, packet);
@@ -145,14 +144,9 @@ final class NodeOutput implements Outbox, MemberListener {
         List<SimNode> others =
                 world.nodes().stream().filter(it -> it != node && it.isAlive()).toList();
         List<NodeId> dead = deadMembers();
-        long outOfTouch =
-                others.stream()
-                        .filter(
-                                it ->
-                                        dead.contains(it.id())
-                                                || !world.network()
-                                                        .isOpen(node.index(), it.index()))
-                        .count();
+        long outOfTouch = others.stream()
+                .filter(it -> dead.contains(it.id()) || !world.network().isOpen(node.index(), it.index()))
+                .count();
         return outOfTouch == others.size() || 2 * outOfTouch > others.size() + 1;
     }
 
@@ -251,14 +245,11 @@ final class NodeOutput implements Outbox, MemberListener {
     public void queryReceived(NodeId asker, Message.Query query) {
         long readyNanos = queries.receives(asker, query.sequence(), world.nowNanos());
         Message.QueryResponse answer = new Message.QueryResponse(query.sequence(), query.payload());
-        world.loop()
-                .at(
-                        readyNanos,
-                        () -> {
-                            if (node.isRunning() && node.output() == this) {
-                                node.command("answer", (it, now) -> it.respond(now, asker, answer));
-                            }
-                        });
+        world.loop().at(readyNanos, () -> {
+            if (node.isRunning() && node.output() == this) {
+                node.command("answer", (it, now) -> it.respond(now, asker, answer));
+            }
+        });
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.gossipdiscovery.internal.node.CatalogDriver;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
-
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -41,8 +40,7 @@ final class SimCatalog implements CatalogDriver.Host {
             driver.run(world.nowNanos());
             while (!started.isEmpty()) {
                 PortCheckScheduler.InstanceCheck check = started.remove();
-                Result result =
-                        resultOf(check) == Result.REFUSED ? Result.REFUSED : Result.ACCEPTED;
+                Result result = resultOf(check) == Result.REFUSED ? Result.REFUSED : Result.ACCEPTED;
                 driver.checked(check, result, world.nowNanos());
                 driver.run(world.nowNanos());
             }
@@ -58,7 +56,8 @@ final class SimCatalog implements CatalogDriver.Host {
 
     private Result resultOf(PortCheckScheduler.InstanceCheck check) {
         return check.node()
-                .map(it -> world.node(SimAddresses.node(it.address(), world.nodes().size())))
+                .map(it ->
+                        world.node(SimAddresses.node(it.address(), world.nodes().size())))
                 .filter(it -> !it.isAlive())
                 .map(it -> it.refusesConnections() ? Result.REFUSED : Result.NO_REPLY)
                 .orElse(Result.ACCEPTED);
@@ -99,16 +98,13 @@ final class SimCatalog implements CatalogDriver.Host {
 
     /** Passes an input to the process after a delay, or later if it is paused then. */
     private void inputIn(long nanos, Runnable work) {
-        world.loop()
-                .in(
-                        nanos,
-                        () -> {
-                            if (node.output() == output && node.isRunning()) {
-                                node.input(work);
-                            } else if (node.output() == output && node.isAlive()) {
-                                inputIn(PortCheckScheduler.TIMEOUT.toNanos(), work);
-                            }
-                        });
+        world.loop().in(nanos, () -> {
+            if (node.output() == output && node.isRunning()) {
+                node.input(work);
+            } else if (node.output() == output && node.isAlive()) {
+                inputIn(PortCheckScheduler.TIMEOUT.toNanos(), work);
+            }
+        });
     }
 
     @Override

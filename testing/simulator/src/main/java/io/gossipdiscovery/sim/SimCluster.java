@@ -9,9 +9,6 @@ import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.sim.network.SimNetwork;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.sim.runtime.SimFailure;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,6 +19,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A simulated cluster: real protocol code, a simulated network, virtual time, one random seed.
@@ -202,7 +200,10 @@ public final class SimCluster {
 
     /** Lets a node check another one now. */
     public void checkNow(int node, int member) {
-        command(node, "check a member", (it, now) -> it.checkNow(now, node(member).address()));
+        command(
+                node,
+                "check a member",
+                (it, now) -> it.checkNow(now, node(member).address()));
     }
 
     /**
@@ -212,10 +213,7 @@ public final class SimCluster {
      */
     public long awaitVisible(int node, double fraction, Duration timeout) {
         long waitId = node(node).output().waits().start();
-        command(
-                node,
-                "wait",
-                (it, now) -> it.awaitVisible(now, waitId, fraction, timeout.toNanos()));
+        command(node, "wait", (it, now) -> it.awaitVisible(now, waitId, fraction, timeout.toNanos()));
         return waitId;
     }
 
@@ -233,11 +231,10 @@ public final class SimCluster {
     /** Returns a line for each event that a live node has missed without being told. */
     public List<String> silentGaps() {
         return world.events()
-                .silentGaps(
-                        world.nodes().stream()
-                                .filter(SimNode::isAlive)
-                                .map(SimNode::events)
-                                .toList());
+                .silentGaps(world.nodes().stream()
+                        .filter(SimNode::isAlive)
+                        .map(SimNode::events)
+                        .toList());
     }
 
     /** Runs a command later, while the simulation runs. */
@@ -247,11 +244,10 @@ public final class SimCluster {
 
     /** Runs the simulation for some time. */
     public void runFor(Duration duration) {
-        command(
-                () -> {
-                    world.loop().runUntil(world.nowNanos() + duration.toNanos());
-                    checkMembers();
-                });
+        command(() -> {
+            world.loop().runUntil(world.nowNanos() + duration.toNanos());
+            checkMembers();
+        });
     }
 
     /**
@@ -263,19 +259,18 @@ public final class SimCluster {
     public Duration runUntil(BooleanSupplier condition, Duration limit) {
         long startNanos = world.nowNanos();
         long endNanos = startNanos + limit.toNanos();
-        command(
-                () -> {
-                    long checkNanos = startNanos;
-                    do {
-                        if (world.nowNanos() >= checkNanos) {
-                            if (condition.getAsBoolean()) {
-                                break;
-                            }
-                            checkNanos = world.nowNanos() + CHECK_NANOS;
-                        }
-                    } while (world.loop().runNext(endNanos));
-                    checkMembers();
-                });
+        command(() -> {
+            long checkNanos = startNanos;
+            do {
+                if (world.nowNanos() >= checkNanos) {
+                    if (condition.getAsBoolean()) {
+                        break;
+                    }
+                    checkNanos = world.nowNanos() + CHECK_NANOS;
+                }
+            } while (world.loop().runNext(endNanos));
+            checkMembers();
+        });
         if (!condition.getAsBoolean()) {
             throw world.failure("The condition did not hold within " + limit + differences(), null);
         }

@@ -19,15 +19,13 @@ import io.gossipdiscovery.sim.network.Lifeline;
 import io.gossipdiscovery.sim.network.SimPacket;
 import io.gossipdiscovery.sim.network.Traffic;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One simulated machine with an address. It runs one process after the other. Tests read its state
@@ -245,10 +243,9 @@ public final class SimNode implements Host {
         require(!isAlive(), "start");
         require(wantedGeneration < 1 || !hasUsed(wantedGeneration), "reuse a generation");
         long lowest = generation == null ? 1 : generation.id().generation() + 1;
-        long number =
-                wantedGeneration > 0
-                        ? wantedGeneration
-                        : Math.max(FIRST_GENERATION + world.nowNanos() / 1_000_000, lowest);
+        long number = wantedGeneration > 0
+                ? wantedGeneration
+                : Math.max(FIRST_GENERATION + world.nowNanos() / 1_000_000, lowest);
         NodeId id = new NodeId(address(), number);
         state = State.RUNNING;
         nextWakeUpNanos = NEVER;
@@ -334,9 +331,7 @@ public final class SimNode implements Host {
             inbox.add(packet);
             return true;
         }
-        if (state != State.RUNNING
-                || packet.transport() == TransportKind.UDP
-                        && cpu.waitingInputs() >= INBOX_PACKETS) {
+        if (state != State.RUNNING || packet.transport() == TransportKind.UDP && cpu.waitingInputs() >= INBOX_PACKETS) {
             return false;
         }
         input(() -> read(packet));

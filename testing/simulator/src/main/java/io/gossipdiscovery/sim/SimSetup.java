@@ -6,13 +6,11 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.sim.trace.TraceListener;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.PrintStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes a simulated cluster. Start with {@link SimCluster#of}, change what differs, and end
@@ -157,7 +155,8 @@ public final class SimSetup {
         return protocol;
     }
 
-    @Nullable PrintStream traceTo() {
+    @Nullable
+    PrintStream traceTo() {
         return traceTo;
     }
 

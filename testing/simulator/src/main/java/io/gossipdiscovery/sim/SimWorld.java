@@ -10,13 +10,11 @@ import io.gossipdiscovery.sim.network.SimNetwork;
 import io.gossipdiscovery.sim.runtime.SimFailure;
 import io.gossipdiscovery.sim.runtime.SimLoop;
 import io.gossipdiscovery.sim.trace.Trace;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /** What all parts of one simulation share. */
 final class SimWorld {
@@ -33,18 +31,12 @@ final class SimWorld {
 
     SimWorld(SimSetup setup) {
         this.setup = setup;
-        this.trace =
-                new Trace(
-                        loop,
-                        node -> setup.configOf(node).cluster(),
-                        setup.traceTo(),
-                        setup.traceListener());
+        this.trace = new Trace(loop, node -> setup.configOf(node).cluster(), setup.traceTo(), setup.traceListener());
         this.generations = new GenerationHistory(setup.nodes());
         this.views = new Views(setup.nodes());
         this.nodes = new SimNode[setup.nodes()];
         SplittableRandom random = new SplittableRandom(setup.seed());
-        this.network =
-                new SimNetwork(loop, trace, random.split(), setup.quality(), Arrays.asList(nodes));
+        this.network = new SimNetwork(loop, trace, random.split(), setup.quality(), Arrays.asList(nodes));
         Arrays.setAll(nodes, i -> new SimNode(this, i, setup.configOf(i), random.split()));
     }
 
@@ -122,21 +114,19 @@ final class SimWorld {
 
     /** Returns the error that ends the simulation, with all that is needed to repeat it. */
     SimFailure failure(String what, @Nullable Throwable cause) {
-        String text =
-                """
+        String text = """
                 %s
                   scenario  %s
                   seed      %d   (to repeat it: -Dsim.seed=%d, with all events: -Dsim.trace=true)
                   time      %s, event %d
-                %s"""
-                        .formatted(
-                                what,
-                                setup.scenario(),
-                                setup.seed(),
-                                setup.seed(),
-                                Duration.ofNanos(nowNanos()),
-                                loop.eventCount(),
-                                trace.tail());
+                %s""".formatted(
+                        what,
+                        setup.scenario(),
+                        setup.seed(),
+                        setup.seed(),
+                        Duration.ofNanos(nowNanos()),
+                        loop.eventCount(),
+                        trace.tail());
         return new SimFailure(text, cause);
     }
 }

@@ -22,9 +22,6 @@ import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The gossip protocol of one simulated process. It passes every call on to {@link Swim}, with the
@@ -42,11 +40,7 @@ public class SwimProtocol {
     @FunctionalInterface
     public interface Factory {
         SwimProtocol create(
-                NodeId self,
-                NodeConfig config,
-                RandomGenerator random,
-                Outbox outbox,
-                MemberListener listener);
+                NodeId self, NodeConfig config, RandomGenerator random, Outbox outbox, MemberListener listener);
     }
 
     /** Maximum time that a leaving node waits for the confirmation of its events. */
@@ -67,11 +61,7 @@ public class SwimProtocol {
     private List<SiteLink> links = List.of();
 
     public SwimProtocol(
-            NodeId self,
-            NodeConfig config,
-            RandomGenerator random,
-            Outbox outbox,
-            SwimListener... listeners) {
+            NodeId self, NodeConfig config, RandomGenerator random, Outbox outbox, SwimListener... listeners) {
         this(self, config, WireVersions.CURRENT, random, outbox, listeners);
     }
 
@@ -115,8 +105,7 @@ public class SwimProtocol {
     }
 
     private void storeProblem(ProblemKind kind, Optional<String> detail) {
-        detail.ifPresentOrElse(
-                it -> problems.put(kind, new NodeProblem(kind, it)), () -> problems.remove(kind));
+        detail.ifPresentOrElse(it -> problems.put(kind, new NodeProblem(kind, it)), () -> problems.remove(kind));
     }
 
     /** Returns what this node announces. A test can add records of an invented kind. */
@@ -167,8 +156,10 @@ public class SwimProtocol {
     }
 
     public void query(long nowNanos, Message.Query query, long timeoutNanos) {
-        List<NodeId> live =
-                members().stream().filter(it -> it.status().isLive()).map(Member::id).toList();
+        List<NodeId> live = members().stream()
+                .filter(it -> it.status().isLive())
+                .map(Member::id)
+                .toList();
         swim.query(nowNanos, query, live, timeoutNanos);
     }
 

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.sim;
 
 import io.gossipdiscovery.model.Visibility;
-
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -13,7 +13,6 @@ import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,8 +23,7 @@ import java.util.function.Consumer;
 /** The load balancer of one application in a {@link Deployment}, with the application's rule. */
 interface Client {
     /** An attempt that has started, and where to report its answer or its failed connection. */
-    record Attempt(
-            Endpoint endpoint, Consumer<Outcome> onEnd, Consumer<ConnectionFailure> onFailure) {}
+    record Attempt(Endpoint endpoint, Consumer<Outcome> onEnd, Consumer<ConnectionFailure> onFailure) {}
 
     void update(Selection selection);
 
@@ -60,11 +58,10 @@ interface Client {
         @Override
         public void update(Selection selection) {
             eligible.clear();
-            listed =
-                    selection.instances().stream()
-                            .map(registry::endpointOf)
-                            .filter(Endpoint::isListed)
-                            .toList();
+            listed = selection.instances().stream()
+                    .map(registry::endpointOf)
+                    .filter(Endpoint::isListed)
+                    .toList();
         }
 
         /** Returns the endpoints among which a first attempt is shared. */
@@ -74,17 +71,13 @@ interface Client {
 
         private List<Endpoint> filter(Wish wish) {
             List<Endpoint> left = rule.apply(listed, wish);
-            return zone == DeploymentRun.NO_ZONE
-                    ? left
-                    : Rule.prefer(left, it -> it.zone() == zone);
+            return zone == DeploymentRun.NO_ZONE ? left : Rule.prefer(left, it -> it.zone() == zone);
         }
 
         @Override
         public Optional<Attempt> start(Wish wish, List<Target> tried) {
             List<Endpoint> left =
-                    tried.isEmpty()
-                            ? eligible(wish)
-                            : Rule.prefer(eligible(wish), it -> !tried.contains(it.target()));
+                    tried.isEmpty() ? eligible(wish) : Rule.prefer(eligible(wish), it -> !tried.contains(it.target()));
             if (left.isEmpty()) {
                 return Optional.empty();
             }
@@ -112,18 +105,17 @@ interface Client {
             this.rule = rule;
             this.zone = zone;
             this.timeline = timeline;
-            balancer =
-                    new Balancer<>(
-                            Endpoint::target, dice::fraction, Balancer.DEFAULT_EJECTION_TIME, true);
+            balancer = new Balancer<>(Endpoint::target, dice::fraction, Balancer.DEFAULT_EJECTION_TIME, true);
             node.checks().balancers().add(new PortCheckScheduler.NamedBalancer("orders", balancer));
         }
 
         @Override
         public void update(Selection selection) {
-            List<Candidate<Endpoint>> candidates =
-                    selection.candidates(it -> registry.endpointOf(it).copy()).stream()
-                            .map(this::describe)
-                            .toList();
+            List<Candidate<Endpoint>> candidates = selection
+                    .candidates(it -> registry.endpointOf(it).copy())
+                    .stream()
+                    .map(this::describe)
+                    .toList();
             balancer.update(candidates, timeline.nanos());
         }
 
@@ -137,8 +129,7 @@ interface Client {
         @Override
         public Optional<Attempt> start(Wish wish, List<Target> tried) {
             long now = timeline.nanos();
-            List<Endpoint> preferred =
-                    rule.apply(balancer.offer(CandidateSubset.PREFERRED, now), wish);
+            List<Endpoint> preferred = rule.apply(balancer.offer(CandidateSubset.PREFERRED, now), wish);
             return balancer.pickIfHealthy(preferred, tried, now)
                     .or(() -> pick(CandidateSubset.CONNECTABLE, wish, tried))
                     .or(() -> balancer.pick(preferred, tried, now))
@@ -164,14 +155,10 @@ interface Client {
             for (PortCheckScheduler.Check due : node.advance(timeline.nanos())) {
                 var check = (PortCheckScheduler.BalancerCheck) due;
                 CheckRequest request = check.request();
-                checks.add(
-                        new Check(
-                                request.target(),
-                                result -> {
-                                    balancer.checked(
-                                            request, result, check.startNanos(), timeline.nanos());
-                                    node.checks().end(due, result.isEmpty());
-                                }));
+                checks.add(new Check(request.target(), result -> {
+                    balancer.checked(request, result, check.startNanos(), timeline.nanos());
+                    node.checks().end(due, result.isEmpty());
+                }));
             }
             return checks;
         }

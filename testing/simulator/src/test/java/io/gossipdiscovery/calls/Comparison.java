@@ -39,12 +39,8 @@ record Comparison(Tally ours, Tally control) {
     double deviation() {
         return control.callsByPosition.entrySet().stream()
                 .filter(it -> it.getValue() >= 200)
-                .mapToDouble(
-                        it ->
-                                Math.abs(
-                                        (double) ours.callsByPosition.getOrDefault(it.getKey(), 0)
-                                                        / it.getValue()
-                                                - 1))
+                .mapToDouble(it ->
+                        Math.abs((double) ours.callsByPosition.getOrDefault(it.getKey(), 0) / it.getValue() - 1))
                 .max()
                 .orElse(0);
     }
@@ -65,7 +61,6 @@ record Comparison(Tally ours, Tally control) {
 
     @Override
     public String toString() {
-        return "%.2f %% failed, with round robin %.2f %%"
-                .formatted(ours.failedPercent(), control.failedPercent());
+        return "%.2f %% failed, with round robin %.2f %%".formatted(ours.failedPercent(), control.failedPercent());
     }
 }

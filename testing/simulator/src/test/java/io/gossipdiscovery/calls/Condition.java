@@ -40,12 +40,18 @@ sealed interface Condition {
 
         @Override
         public double maxSlowness() {
-            return phases.stream().mapToDouble(it -> it.condition.maxSlowness()).max().orElse(1);
+            return phases.stream()
+                    .mapToDouble(it -> it.condition.maxSlowness())
+                    .max()
+                    .orElse(1);
         }
 
         @Override
         public int burstSize() {
-            return phases.stream().mapToInt(it -> it.condition.burstSize()).max().orElse(1);
+            return phases.stream()
+                    .mapToInt(it -> it.condition.burstSize())
+                    .max()
+                    .orElse(1);
         }
     }
 

@@ -42,14 +42,7 @@ record Deployment(long seed, Layout layout, Clients clients, Trouble trouble) {
      * @param work the average time that a worker needs for a request
      * @param load the utilization of the busiest instance before the trouble, at most
      */
-    record Clients(
-            int callers,
-            double rate,
-            double work,
-            double timeout,
-            double load,
-            Retries retries,
-            Rule rule) {}
+    record Clients(int callers, double rate, double work, double timeout, double load, Retries retries, Rule rule) {}
 
     /** Whether a call is repeated once after a 5xx, a timeout or a failed connection. */
     enum Retries {
@@ -69,13 +62,7 @@ record Deployment(long seed, Layout layout, Clients clients, Trouble trouble) {
      * @param seconds how long the symptom lasts
      * @param period the time after which the symptom comes again
      */
-    record Trouble(
-            int departed,
-            Victims victims,
-            Symptom symptom,
-            double share,
-            double seconds,
-            double period) {
+    record Trouble(int departed, Victims victims, Symptom symptom, double share, double seconds, double period) {
         boolean isActive(double now) {
             return now >= TROUBLE_STARTS && (now - TROUBLE_STARTS) % period < seconds;
         }
@@ -135,8 +122,7 @@ record Deployment(long seed, Layout layout, Clients clients, Trouble trouble) {
 
     /** Returns whether no instance is missing, and none does anything worse than a 4xx. */
     boolean givesNoReasonToFailover() {
-        return trouble.departed == 0
-                && (trouble.victims == Victims.NOBODY || trouble.symptom.is4xx());
+        return trouble.departed == 0 && (trouble.victims == Victims.NOBODY || trouble.symptom.is4xx());
     }
 
     /** Returns whether the instances of all sites give the same wrong answers for good. */
@@ -150,8 +136,6 @@ record Deployment(long seed, Layout layout, Clients clients, Trouble trouble) {
 
     /** Returns whether some instances stop for good, while they remain listed. */
     boolean hasStoppedInstances() {
-        return trouble.victims != Victims.NOBODY
-                && trouble.symptom == Symptom.REFUSES
-                && trouble.isLasting();
+        return trouble.victims != Victims.NOBODY && trouble.symptom == Symptom.REFUSES && trouble.isLasting();
     }
 }

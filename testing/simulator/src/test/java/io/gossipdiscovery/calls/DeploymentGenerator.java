@@ -9,7 +9,6 @@ import io.gossipdiscovery.calls.Deployment.Standby;
 import io.gossipdiscovery.calls.Deployment.Symptom;
 import io.gossipdiscovery.calls.Deployment.Trouble;
 import io.gossipdiscovery.calls.Deployment.Victims;
-
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -41,16 +40,14 @@ final class DeploymentGenerator {
         DeploymentGenerator generator = new DeploymentGenerator(seed);
         Dice dice = generator.dice;
         int local = dice.whole(1, 8);
-        List<Standby> standbys =
-                List.of(
-                        new Standby((int) dice.logUniform(1, 31), dice.chance(0.5)),
-                        new Standby(local + dice.whole(0, 4), dice.chance(0.5)));
+        List<Standby> standbys = List.of(
+                new Standby((int) dice.logUniform(1, 31), dice.chance(0.5)),
+                new Standby(local + dice.whole(0, 4), dice.chance(0.5)));
         return new Deployment(
                 seed,
                 new Layout(local, 1, standbys, 0),
                 generator.drawClients(10, Retries.NONE, Rule.NONE),
-                new Trouble(
-                        local, Victims.FIRST_STANDBY, Symptom.ANSWERS_502, 1, SECONDS, SECONDS));
+                new Trouble(local, Victims.FIRST_STANDBY, Symptom.ANSWERS_502, 1, SECONDS, SECONDS));
     }
 
     /**
@@ -66,13 +63,7 @@ final class DeploymentGenerator {
                 seed,
                 new Layout(local, 1, List.of(new Standby(local, true, false)), 0),
                 generator.drawClients(2, generator.drawRetries(), Rule.NONE),
-                new Trouble(
-                        0,
-                        Victims.LOCAL_SITE,
-                        Symptom.ANSWERS_502,
-                        dice.uniform(0.3, 1),
-                        seconds,
-                        SECONDS));
+                new Trouble(0, Victims.LOCAL_SITE, Symptom.ANSWERS_502, dice.uniform(0.3, 1), seconds, SECONDS));
     }
 
     /** Draws a healthy deployment whose callers cancel their calls for a minute. */
@@ -86,10 +77,9 @@ final class DeploymentGenerator {
         int local = dice.whole(1, 8);
         int zones = dice.chance(0.3) ? Math.min(local, dice.whole(2, 3)) : 1;
         int sites = dice.chance(0.65) ? dice.whole(1, 2) : 0;
-        List<Standby> standbys =
-                Stream.generate(() -> new Standby(dice.whole(1, 8), dice.chance(0.4)))
-                        .limit(sites)
-                        .toList();
+        List<Standby> standbys = Stream.generate(() -> new Standby(dice.whole(1, 8), dice.chance(0.4)))
+                .limit(sites)
+                .toList();
         int unlisted = sites == 0 && dice.chance(0.5) ? dice.whole(1, local) : 0;
         return new Layout(local, zones, standbys, unlisted);
     }
@@ -122,11 +112,8 @@ final class DeploymentGenerator {
         if (hasStandby && (victims == Victims.FIRST_STANDBY || dice.chance(0.3))) {
             departed = dice.chance(0.4) ? layout.local() : dice.whole(1, layout.local());
         }
-        Symptom symptom =
-                dice.oneOf(List.copyOf(EnumSet.complementOf(EnumSet.of(Symptom.CANCELLED))));
-        boolean isPartial =
-                !symptom.preventsConnections()
-                        && dice.chance(victims == Victims.EVERYBODY ? 0.8 : 0.3);
+        Symptom symptom = dice.oneOf(List.copyOf(EnumSet.complementOf(EnumSet.of(Symptom.CANCELLED))));
+        boolean isPartial = !symptom.preventsConnections() && dice.chance(victims == Victims.EVERYBODY ? 0.8 : 0.3);
         double share = isPartial ? dice.uniform(0.3, 1) : 1;
         double seconds = dice.chance(0.5) ? SECONDS : dice.logUniform(2, 60);
         boolean flaps = seconds < SECONDS && dice.chance(0.5);

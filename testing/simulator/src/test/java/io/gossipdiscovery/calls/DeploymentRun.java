@@ -13,7 +13,6 @@ import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,8 +58,7 @@ final class DeploymentRun {
         }
     }
 
-    private record Request(
-            Application from, int session, Wish wish, double work, boolean isMeasured) {}
+    private record Request(Application from, int session, Wish wish, double work, boolean isMeasured) {}
 
     private final Deployment deployment;
     private final Clients clients;
@@ -87,8 +85,7 @@ final class DeploymentRun {
         for (int i = 0; i < clients.callers(); i++) {
             int zone = zones == 1 ? NO_ZONE : i % zones;
             var control = new Client.RoundRobin(registry, clients.rule(), zone, dice.split());
-            var ours =
-                    new Client.Production(registry, clients.rule(), zone, dice.split(), timeline);
+            var ours = new Client.Production(registry, clients.rule(), zone, dice.split(), timeline);
             applications.add(new Application(isControl ? control : ours, control));
         }
     }
@@ -130,10 +127,9 @@ final class DeploymentRun {
             Application application = applications.get(caller);
             application.client.update(selection);
             application.control.update(selection);
-            application.known =
-                    selection.candidates().stream()
-                            .map(it -> registry.endpointOf(it.instance().instance()))
-                            .toList();
+            application.known = selection.candidates().stream()
+                    .map(it -> registry.endpointOf(it.instance().instance()))
+                    .toList();
         }
     }
 
@@ -142,13 +138,9 @@ final class DeploymentRun {
         Map<Endpoint, Double> rates = new HashMap<>();
         for (int caller = 0; caller < applications.size(); caller++) {
             for (int version = 1; version <= 2; version++) {
-                List<Endpoint> eligible =
-                        applications.get(caller).control.eligible(new Wish(caller, version, ""));
+                List<Endpoint> eligible = applications.get(caller).control.eligible(new Wish(caller, version, ""));
                 double share = version == 2 ? SECOND_VERSION_SHARE : 1 - SECOND_VERSION_SHARE;
-                eligible.forEach(
-                        it ->
-                                rates.merge(
-                                        it, clients.rate() * share / eligible.size(), Double::sum));
+                eligible.forEach(it -> rates.merge(it, clients.rate() * share / eligible.size(), Double::sum));
             }
         }
         double highestRate = rates.values().stream().max(Double::compare).orElseThrow();
@@ -172,22 +164,18 @@ final class DeploymentRun {
         Endpoint endpoint = attempt.endpoint();
         Optional<ConnectionFailure> failure = connect(endpoint);
         if (failure.isPresent()) {
-            timeline.at(
-                    timeline.now() + connectSeconds(endpoint),
-                    () -> {
-                        attempt.onFailure().accept(failure.get());
-                        request.from.refusedBy.add(endpoint.target());
-                        ended(request, tried, endpoint, Outcome.ERROR);
-                    });
+            timeline.at(timeline.now() + connectSeconds(endpoint), () -> {
+                attempt.onFailure().accept(failure.get());
+                request.from.refusedBy.add(endpoint.target());
+                ended(request, tried, endpoint, Outcome.ERROR);
+            });
             return;
         }
         Response response = respond(endpoint, request);
-        timeline.at(
-                response.time,
-                () -> {
-                    attempt.onEnd().accept(response.outcome);
-                    ended(request, tried, endpoint, response.outcome);
-                });
+        timeline.at(response.time, () -> {
+            attempt.onEnd().accept(response.outcome);
+            ended(request, tried, endpoint, response.outcome);
+        });
     }
 
     private void ended(Request request, List<Target> tried, Endpoint endpoint, Outcome outcome) {

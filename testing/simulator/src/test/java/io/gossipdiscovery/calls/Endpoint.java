@@ -12,14 +12,7 @@ import io.gossipdiscovery.internal.balancer.Target;
  * @param isListed false if the other registry of a migration does not know the instance
  */
 record Endpoint(
-        Target target,
-        int site,
-        int number,
-        int zone,
-        int instances,
-        boolean isListed,
-        int version,
-        int weight) {
+        Target target, int site, int number, int zone, int instances, boolean isListed, int version, int weight) {
 
     boolean isLocal() {
         return site == 0;

@@ -3,13 +3,11 @@ package io.gossipdiscovery.calls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.sim.runtime.SeedCount;
-
+import java.util.function.LongPredicate;
+import java.util.function.ToDoubleFunction;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-
-import java.util.function.LongPredicate;
-import java.util.function.ToDoubleFunction;
 
 /**
  * Compares the caller with round robin where there are retries, zones, sites, a second registry,
@@ -22,11 +20,7 @@ class GeneratedDeploymentsTest {
 
     @BeforeAll
     static void simulate() {
-        results =
-                Results.of(
-                        Results.seeds(),
-                        DeploymentGenerator::generate,
-                        it -> DeploymentRun.compare(it, 0));
+        results = Results.of(Results.seeds(), DeploymentGenerator::generate, it -> DeploymentRun.compare(it, 0));
         results.print();
     }
 
@@ -60,16 +54,12 @@ class GeneratedDeploymentsTest {
     @Test
     void ifAllSitesFailAlikeMostCallsStayWhereTheyWere() {
         // Few deployments are of this kind, so the average needs those of all seeds.
-        LongPredicate isAlike =
-                seed -> {
-                    Deployment it = DeploymentGenerator.generate(seed);
-                    return it.failsAlikeEverywhere() && it.clients().rule() != Rule.SUBSET;
-                };
-        Results<Deployment> alike =
-                Results.of(
-                        Results.allSeeds().filter(isAlike),
-                        DeploymentGenerator::generate,
-                        it -> DeploymentRun.compare(it, 0));
+        LongPredicate isAlike = seed -> {
+            Deployment it = DeploymentGenerator.generate(seed);
+            return it.failsAlikeEverywhere() && it.clients().rule() != Rule.SUBSET;
+        };
+        Results<Deployment> alike = Results.of(
+                Results.allSeeds().filter(isAlike), DeploymentGenerator::generate, it -> DeploymentRun.compare(it, 0));
         ToDoubleFunction<Comparison> moved =
                 it -> Math.abs(it.ours().crossSitePercent() - it.control().crossSitePercent());
 
@@ -88,35 +78,31 @@ class GeneratedDeploymentsTest {
 
     @Test
     void noCallLeavesAHealthySiteBecauseOthersWereCancelled() {
-        Results<Deployment> cancelled =
-                Results.of(
-                        Results.seeds().limit(SeedCount.of(30)),
-                        DeploymentGenerator::withCancelledCalls,
-                        it -> DeploymentRun.compare(it, 0));
+        Results<Deployment> cancelled = Results.of(
+                Results.seeds().limit(SeedCount.of(30)),
+                DeploymentGenerator::withCancelledCalls,
+                it -> DeploymentRun.compare(it, 0));
 
         assertThat(cancelled.describe(it -> it.ours().crossSiteAttempts > 0)).isEmpty();
     }
 
     @Test
     void aStandbyThatAnswers404DoesNotMakeAnIncidentMuchWorse() {
-        Results<Deployment> unrouted =
-                Results.of(
-                        Results.seeds().limit(SeedCount.of(50)),
-                        DeploymentGenerator::withUnroutedStandby,
-                        it -> DeploymentRun.compare(it, 0));
+        Results<Deployment> unrouted = Results.of(
+                Results.seeds().limit(SeedCount.of(50)),
+                DeploymentGenerator::withUnroutedStandby,
+                it -> DeploymentRun.compare(it, 0));
 
-        Results.printRow(
-                "standby answers 404: worst excess, points", unrouted.max(Comparison::excess));
+        Results.printRow("standby answers 404: worst excess, points", unrouted.max(Comparison::excess));
         assertThat(unrouted.describe(it -> it.excess() > 20)).isEmpty();
     }
 
     @Test
     void callsLeaveAStandbySiteThatAnswers502WithinTenSeconds() {
-        Results<Deployment> broken =
-                Results.of(
-                        Results.seeds().limit(SeedCount.of(100)),
-                        DeploymentGenerator::withBrokenStandby,
-                        it -> DeploymentRun.compare(it, 10));
+        Results<Deployment> broken = Results.of(
+                Results.seeds().limit(SeedCount.of(100)),
+                DeploymentGenerator::withBrokenStandby,
+                it -> DeploymentRun.compare(it, 10));
 
         Results.printRow(
                 "first standby answers 502: most failed calls from 10 s on, %",

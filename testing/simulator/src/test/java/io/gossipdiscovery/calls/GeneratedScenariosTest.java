@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import io.gossipdiscovery.sim.runtime.SeedCount;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * Compares the choice among equal instances with round robin. {@code -Dsim.calls=1-600} selects
@@ -24,42 +22,35 @@ class GeneratedScenariosTest {
 
     @Test
     void theCallerIsRarelyWorseThanRoundRobinAndAccusesOnlyWithEvidence() {
-        Results<Scenario> results =
-                Results.of(Results.seeds(), ScenarioGenerator::generate, ScenarioRun::compare);
+        Results<Scenario> results = Results.of(Results.seeds(), ScenarioGenerator::generate, ScenarioRun::compare);
         double accusingPercent =
-                results.where(Scenario::isHealthy)
-                        .average(it -> 100.0 * it.ours().accusingRuns / it.ours().runs);
-        double accusingAlikePercent =
-                results.where(Scenario::failsAlikeEverywhere)
-                        .average(it -> 100.0 * it.ours().accusingRuns / it.ours().runs);
-        double namedPercent =
-                results.where(Scenario::hasOneBrokenInstance)
-                        .average(it -> 100.0 * it.ours().namingRuns / it.ours().runs);
+                results.where(Scenario::isHealthy).average(it -> 100.0 * it.ours().accusingRuns / it.ours().runs);
+        double accusingAlikePercent = results.where(Scenario::failsAlikeEverywhere)
+                .average(it -> 100.0 * it.ours().accusingRuns / it.ours().runs);
+        double namedPercent = results.where(Scenario::hasOneBrokenInstance)
+                .average(it -> 100.0 * it.ours().namingRuns / it.ours().runs);
 
         results.print();
         Results.printRow("healthy runs with an accusation, %", accusingPercent);
-        Results.printRow(
-                "all instances fail alike: runs with an accusation, %", accusingAlikePercent);
+        Results.printRow("all instances fail alike: runs with an accusation, %", accusingAlikePercent);
         Results.printRow("lastingly broken instances that are named, %", namedPercent);
 
-        assertSoftly(
-                softly -> {
-                    softly.assertThat(results.clearlyWorsePercent()).isLessThanOrEqualTo(2);
-                    softly.assertThat(results.max(Comparison::excess)).isLessThanOrEqualTo(20);
-                    softly.assertThat(results.failureRatio()).isLessThanOrEqualTo(0.75);
-                    softly.assertThat(accusingPercent).isLessThanOrEqualTo(4);
-                    softly.assertThat(accusingAlikePercent).isLessThanOrEqualTo(4);
-                    softly.assertThat(namedPercent).isGreaterThanOrEqualTo(90);
-                });
+        assertSoftly(softly -> {
+            softly.assertThat(results.clearlyWorsePercent()).isLessThanOrEqualTo(2);
+            softly.assertThat(results.max(Comparison::excess)).isLessThanOrEqualTo(20);
+            softly.assertThat(results.failureRatio()).isLessThanOrEqualTo(0.75);
+            softly.assertThat(accusingPercent).isLessThanOrEqualTo(4);
+            softly.assertThat(accusingAlikePercent).isLessThanOrEqualTo(4);
+            softly.assertThat(namedPercent).isGreaterThanOrEqualTo(90);
+        });
     }
 
     @Test
     void aConditionOfAllInstancesDoesNotMakeTheBalancerUnsafe() {
-        Results<Scenario> results =
-                Results.of(
-                        Results.seeds().limit(SeedCount.of(COMBINATIONS)),
-                        ScenarioGenerator::combination,
-                        ScenarioRun::compare);
+        Results<Scenario> results = Results.of(
+                Results.seeds().limit(SeedCount.of(COMBINATIONS)),
+                ScenarioGenerator::combination,
+                ScenarioRun::compare);
 
         results.print();
         assertThat(results.clearlyWorsePercent()).isLessThanOrEqualTo(2);
@@ -71,30 +62,22 @@ class GeneratedScenariosTest {
      */
     @Test
     void withAmpleRoomTheBalancerKeepsItsGainUnderEachCondition() {
-        Map<String, Double> ratios =
-                Results.allSeeds()
-                        .limit(COMBINATIONS)
-                        .mapToObj(ScenarioGenerator::combinationWithAmpleRoom)
-                        .collect(
-                                Collectors.groupingBy(
-                                        it -> it.condition().getClass().getSimpleName(),
-                                        TreeMap::new,
-                                        Collectors.collectingAndThen(
-                                                Collectors.toList(), ScenarioRun::avoidableRatio)));
+        Map<String, Double> ratios = Results.allSeeds()
+                .limit(COMBINATIONS)
+                .mapToObj(ScenarioGenerator::combinationWithAmpleRoom)
+                .collect(Collectors.groupingBy(
+                        it -> it.condition().getClass().getSimpleName(),
+                        TreeMap::new,
+                        Collectors.collectingAndThen(Collectors.toList(), ScenarioRun::avoidableRatio)));
 
-        ratios.forEach(
-                (it, ratio) ->
-                        Results.printRow(it + ": avoidable failures, ratio to round robin", ratio));
+        ratios.forEach((it, ratio) -> Results.printRow(it + ": avoidable failures, ratio to round robin", ratio));
         assertThat(ratios.values()).isNotEmpty().allMatch(it -> it <= 0.25);
     }
 
     @Test
     void aHistoryOfConditionsDoesNotMakeTheBalancerUnsafe() {
         Results<Scenario> results =
-                Results.of(
-                        Results.seeds().limit(HISTORIES),
-                        ScenarioGenerator::history,
-                        ScenarioRun::compare);
+                Results.of(Results.seeds().limit(HISTORIES), ScenarioGenerator::history, ScenarioRun::compare);
 
         results.print();
         assertThat(results.clearlyWorsePercent()).isLessThanOrEqualTo(2);
@@ -103,12 +86,10 @@ class GeneratedScenariosTest {
 
     @Test
     void withAmpleRoomTheBalancerKeepsItsGainAfterConditionsHaveEnded() {
-        double ratio =
-                ScenarioRun.avoidableRatio(
-                        Results.seeds()
-                                .limit(HISTORIES)
-                                .mapToObj(ScenarioGenerator::recoveryWithAmpleRoom)
-                                .toList());
+        double ratio = ScenarioRun.avoidableRatio(Results.seeds()
+                .limit(HISTORIES)
+                .mapToObj(ScenarioGenerator::recoveryWithAmpleRoom)
+                .toList());
 
         Results.printRow("first minute: avoidable failures, ratio to round robin", ratio);
         assertThat(ratio).isLessThanOrEqualTo(0.25);
@@ -116,26 +97,19 @@ class GeneratedScenariosTest {
 
     @Test
     void healthyInstancesGetTheShareOfTheirWeights() {
-        Results<Scenario> results =
-                Results.of(
-                        Results.seeds().limit(WEIGHTED),
-                        it -> ScenarioGenerator.weighted(it).withoutFault(),
-                        ScenarioRun::compare);
+        Results<Scenario> results = Results.of(
+                Results.seeds().limit(WEIGHTED),
+                it -> ScenarioGenerator.weighted(it).withoutFault(),
+                ScenarioRun::compare);
 
-        Results<Scenario> clean =
-                results.where(
-                        it ->
-                                it.traffic().background().errorShare()
-                                                + it.traffic().background().declinedShare()
-                                        == 0);
+        Results<Scenario> clean = results.where(it -> it.traffic().background().errorShare()
+                        + it.traffic().background().declinedShare()
+                == 0);
         double unevenPercent = results.average(it -> it.deviation() > 1 / 3.0 ? 100 : 0);
 
         Results.printRow(
-                "all calls succeed: largest deviation from a share, %",
-                100 * clean.max(Comparison::deviation));
-        Results.printRow(
-                "with errors and 404s: largest deviation, %",
-                100 * results.max(Comparison::deviation));
+                "all calls succeed: largest deviation from a share, %", 100 * clean.max(Comparison::deviation));
+        Results.printRow("with errors and 404s: largest deviation, %", 100 * results.max(Comparison::deviation));
         Results.printRow("scenarios with a deviation of over a third, %", unevenPercent);
         assertThat(clean.describe(it -> it.deviation() > 1 / 3.0)).isEmpty();
         // A few bad calls in a row look like the start of a fault, and cost an instance calls for
@@ -146,10 +120,7 @@ class GeneratedScenariosTest {
     @Test
     void theCallerIsRarelyWorseThanWeightedRoundRobin() {
         Results<Scenario> results =
-                Results.of(
-                        Results.seeds().limit(WEIGHTED),
-                        ScenarioGenerator::weighted,
-                        ScenarioRun::compare);
+                Results.of(Results.seeds().limit(WEIGHTED), ScenarioGenerator::weighted, ScenarioRun::compare);
 
         results.print();
         assertThat(results.clearlyWorsePercent()).isLessThanOrEqualTo(2);

@@ -8,16 +8,14 @@ import io.gossipdiscovery.calls.Scenario.Incident;
 import io.gossipdiscovery.calls.Scenario.Service;
 import io.gossipdiscovery.calls.Scenario.Traffic;
 import io.gossipdiscovery.calls.Scenario.Work;
-
+import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-
-import java.util.List;
-import java.util.stream.LongStream;
 
 /** The cases that the caller must win, and those in which adaptive balancers are known to lose. */
 class KnownCasesTest {
@@ -47,10 +45,7 @@ class KnownCasesTest {
     @Test
     void aProvenOutlierGetsFewCallsFromAVeryBusyCaller() {
         Comparison result =
-                compare(
-                        Service.of(3, 50),
-                        Traffic.of(1, 1000, Work.of(0.02), 5),
-                        new Fault.WrongStatus(500, 1));
+                compare(Service.of(3, 50), Traffic.of(1, 1000, Work.of(0.02), 5), new Fault.WrongStatus(500, 1));
 
         Results.printRow("1,000 calls a second: failed calls, %", result.ours().failedPercent());
         assertThat(result.ours().failedPercent()).isLessThanOrEqualTo(0.15);
@@ -72,24 +67,13 @@ class KnownCasesTest {
     @ParameterizedTest
     @MethodSource("conditions")
     @Tag("slow")
-    void aBrokenInstanceIsAlsoAvoidedWhileAllInstancesAreAffected(
-            Condition condition, double limit) {
+    void aBrokenInstanceIsAlsoAvoidedWhileAllInstancesAreAffected(Condition condition, double limit) {
         Traffic traffic = Traffic.of(1, 20, Work.of(0.1), 5 * condition.maxSlowness());
         Incident incident = Incident.ofOne(new Fault.WrongStatus(500, 1), 60);
 
-        double ratio =
-                ScenarioRun.avoidableRatio(
-                        LongStream.rangeClosed(1, 20)
-                                .mapToObj(
-                                        seed ->
-                                                new Scenario(
-                                                        seed,
-                                                        Service.of(3, 50),
-                                                        traffic,
-                                                        incident,
-                                                        condition,
-                                                        240))
-                                .toList());
+        double ratio = ScenarioRun.avoidableRatio(LongStream.rangeClosed(1, 20)
+                .mapToObj(seed -> new Scenario(seed, Service.of(3, 50), traffic, incident, condition, 240))
+                .toList());
 
         Results.printRow(condition.toString(), ratio);
         assertThat(ratio).isLessThanOrEqualTo(limit);
@@ -103,21 +87,18 @@ class KnownCasesTest {
     @CsvSource({"3, 10, 0", "3, 10, -60", "3, 10, 30", "2, 10, 0", "8, 50, 0"})
     void aBrokenInstanceIsAvoidedRightAfterASlowPeriod(int instances, double factor, double delay) {
         double measuredFrom = 360 + Math.max(0, delay);
-        Scenario scenario =
-                new Scenario(
-                        1,
-                        Service.of(instances, 50),
-                        Traffic.of(1, 20, Work.of(0.1), factor),
-                        Incident.ofOne(new Fault.WrongStatus(500, 1), 360 + delay),
-                        new Condition.SlowDatabase(factor, 60, 360),
-                        measuredFrom,
-                        measuredFrom + 60);
+        Scenario scenario = new Scenario(
+                1,
+                Service.of(instances, 50),
+                Traffic.of(1, 20, Work.of(0.1), factor),
+                Incident.ofOne(new Fault.WrongStatus(500, 1), 360 + delay),
+                new Condition.SlowDatabase(factor, 60, 360),
+                measuredFrom,
+                measuredFrom + 60);
 
         Comparison result = ScenarioRun.compare(scenario);
 
-        System.out.printf(
-                "one of %d breaks %s s after a slowdown by %s: %s%n",
-                instances, delay, factor, result);
+        System.out.printf("one of %d breaks %s s after a slowdown by %s: %s%n", instances, delay, factor, result);
         assertThat(result.ratio()).isLessThanOrEqualTo(0.25);
     }
 
@@ -139,8 +120,7 @@ class KnownCasesTest {
     void anInstanceThatDeclinesAtOnceAttractsNoCalls(int instances, int status) {
         Traffic traffic = Traffic.of(1, 15, new Work(0.02, 1.5, 0.2, 0.2), 10);
 
-        Comparison result =
-                compare(Service.of(instances, 200), traffic, new Fault.WrongStatus(status, 1));
+        Comparison result = compare(Service.of(instances, 200), traffic, new Fault.WrongStatus(status, 1));
 
         System.out.printf("one of %d answers %d: %s%n", instances, status, result);
         assertThat(result.excess()).isNotPositive();
@@ -149,8 +129,7 @@ class KnownCasesTest {
     @Test
     void equalInstancesWithSomeErrorsAreNotAccusedAndShareTheCalls() {
         Traffic traffic = new Traffic(1, 5, Work.of(0.02), new Background(0.03, 0, false), 5, 0);
-        Scenario scenario =
-                new Scenario(1, Service.of(6, 4), traffic, Incident.ofOne(Fault.NONE, 0), 400);
+        Scenario scenario = new Scenario(1, Service.of(6, 4), traffic, Incident.ofOne(Fault.NONE, 0), 400);
 
         Tally ours = ScenarioRun.compare(scenario).ours();
 
@@ -160,15 +139,13 @@ class KnownCasesTest {
 
     @Test
     void aCanaryGetsItsWeightUnderLoad() {
-        Tally ours =
-                compare(
-                                Service.of(2, 200).withWeights(List.of(5, 95)),
-                                Traffic.of(1, 1000, Work.of(0.05), 5),
-                                Fault.NONE)
-                        .ours();
+        Tally ours = compare(
+                        Service.of(2, 200).withWeights(List.of(5, 95)),
+                        Traffic.of(1, 1000, Work.of(0.05), 5),
+                        Fault.NONE)
+                .ours();
 
-        Results.printRow(
-                "share of a canary with the weight 5, %", 100.0 * ours.callsToFirst / ours.calls);
+        Results.printRow("share of a canary with the weight 5, %", 100.0 * ours.callsToFirst / ours.calls);
         assertThat(100.0 * ours.callsToFirst / ours.calls).isBetween(4.5, 5.5);
     }
 
@@ -179,11 +156,10 @@ class KnownCasesTest {
     @ParameterizedTest
     @CsvSource({"1, 0.05", "3, 0.15"})
     void aHangingInstanceWithAUniqueWeightIsAvoided(int weight, double limit) {
-        Comparison result =
-                compare(
-                        Service.of(3, 50).withWeights(List.of(weight, 2, 2)),
-                        Traffic.of(1, 50, Work.of(0.05), 5),
-                        new Fault.Hang());
+        Comparison result = compare(
+                Service.of(3, 50).withWeights(List.of(weight, 2, 2)),
+                Traffic.of(1, 50, Work.of(0.05), 5),
+                new Fault.Hang());
 
         Results.printRow("hang with the weight " + weight, result.ratio());
         assertThat(result.ratio()).isLessThanOrEqualTo(limit);
@@ -191,7 +167,6 @@ class KnownCasesTest {
 
     /** The first instance has the fault in the second of two minutes. */
     private static Comparison compare(Service service, Traffic traffic, Fault fault) {
-        return ScenarioRun.compare(
-                new Scenario(1, service, traffic, Incident.ofOne(fault, 60), 120));
+        return ScenarioRun.compare(new Scenario(1, service, traffic, Incident.ofOne(fault, 60), 120));
     }
 }

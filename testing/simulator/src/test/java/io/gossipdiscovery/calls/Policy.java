@@ -7,7 +7,6 @@ import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,28 +63,24 @@ interface Policy {
         private List<Server> weighted = List.of();
 
         Production(Dice dice, Timeline timeline) {
-            this.balancer =
-                    new Balancer<>(
-                            Server::target, dice::fraction, Balancer.DEFAULT_EJECTION_TIME, true);
+            this.balancer = new Balancer<>(Server::target, dice::fraction, Balancer.DEFAULT_EJECTION_TIME, true);
             this.timeline = timeline;
         }
 
         @Override
         public void update(List<Server> servers) {
-            List<Candidate<Server>> candidates =
-                    servers.stream().map(it -> Candidate.of(it, Priority.HEALTHY)).toList();
+            List<Candidate<Server>> candidates = servers.stream()
+                    .map(it -> Candidate.of(it, Priority.HEALTHY))
+                    .toList();
             weighted = Server.weighted(servers);
             balancer.update(candidates, timeline.nanos());
         }
 
         @Override
         public Choice choose() {
-            Call<Server> call =
-                    balancer.start(
-                            balancer.pick(weighted, List.of(), timeline.nanos()).orElseThrow(),
-                            timeline.nanos());
-            return new Choice(
-                    call.instance(), Optional.of(outcome -> call.end(outcome, timeline.nanos())));
+            Call<Server> call = balancer.start(
+                    balancer.pick(weighted, List.of(), timeline.nanos()).orElseThrow(), timeline.nanos());
+            return new Choice(call.instance(), Optional.of(outcome -> call.end(outcome, timeline.nanos())));
         }
 
         @Override

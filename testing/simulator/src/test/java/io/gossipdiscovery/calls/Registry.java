@@ -15,7 +15,6 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.SiteLink;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,9 +56,7 @@ final class Registry {
         boolean isListed = site > 0 || number < layout.local();
         int version = dice.chance(0.3) ? 2 : 1;
         int weight = dice.whole(1, 4);
-        byHost.put(
-                target.host(),
-                new Endpoint(target, site, number, zone, instances, isListed, version, weight));
+        byHost.put(target.host(), new Endpoint(target, site, number, zone, instances, isListed, version, weight));
     }
 
     Collection<Endpoint> endpoints() {
@@ -77,12 +74,11 @@ final class Registry {
         List<ExternalInstance> imports = new ArrayList<>();
         for (Endpoint endpoint : endpoints()) {
             if (!endpoint.isLocal()) {
-                imports.add(
-                        new ExternalInstance(
-                                imported(endpoint), ExternalState.ELSEWHERE, 1, false));
+                imports.add(new ExternalInstance(imported(endpoint), ExternalState.ELSEWHERE, 1, false));
             } else if (!endpoint.isListed() || endpoint.number() < layout.local() - departed) {
                 List<Instance> own = List.of(instanceOf(endpoint));
-                members.add(member(endpoint.number(), NodeMetadata.first(Map.of()).next(own)));
+                members.add(
+                        member(endpoint.number(), NodeMetadata.first(Map.of()).next(own)));
             }
         }
         members.add(member(999, new NodeMetadata(1, new TreeMap<>(), List.of(), imports, links())));
@@ -92,22 +88,20 @@ final class Registry {
     private Instance imported(Endpoint endpoint) {
         boolean isIngress = layout.standbys().get(endpoint.site() - 1).hasIngress();
         int behind = isIngress ? endpoint.instances() : 0;
-        return instanceOf(endpoint)
-                .withRemote(new Instance.Remote(endpoint.siteName(), true, true, behind));
+        return instanceOf(endpoint).withRemote(new Instance.Remote(endpoint.siteName(), true, true, behind));
     }
 
     private List<SiteLink> links() {
         List<SiteLink> links = new ArrayList<>();
         for (int order = 0; order < layout.standbys().size(); order++) {
-            links.add(
-                    new SiteLink(
-                            Endpoint.siteName(0),
-                            Endpoint.siteName(order + 1),
-                            order,
-                            SiteLink.State.LINKED,
-                            Instant.EPOCH,
-                            Duration.ofMillis(40),
-                            ""));
+            links.add(new SiteLink(
+                    Endpoint.siteName(0),
+                    Endpoint.siteName(order + 1),
+                    order,
+                    SiteLink.State.LINKED,
+                    Instant.EPOCH,
+                    Duration.ofMillis(40),
+                    ""));
         }
         return links;
     }

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.calls;
 
 import io.gossipdiscovery.sim.runtime.SeedCount;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,19 +27,15 @@ record Results<S>(Map<S, Comparison> byScenario) {
     /** Returns the selected seeds. The caller was not tuned on the default ones. */
     static LongStream allSeeds() {
         String[] limits = System.getProperty(SEEDS, "5001-6000").split("-");
-        return LongStream.rangeClosed(
-                Long.parseLong(limits[0]), Long.parseLong(limits[limits.length - 1]));
+        return LongStream.rangeClosed(Long.parseLong(limits[0]), Long.parseLong(limits[limits.length - 1]));
     }
 
     /** Returns this build's part of the default seeds, or all that the property selects. */
     static LongStream seeds() {
-        return System.getProperty(SEEDS) == null
-                ? allSeeds().limit(SeedCount.of(1000))
-                : allSeeds();
+        return System.getProperty(SEEDS) == null ? allSeeds().limit(SeedCount.of(1000)) : allSeeds();
     }
 
-    static <S> Results<S> of(
-            LongStream seeds, LongFunction<S> generator, Function<S, Comparison> simulation) {
+    static <S> Results<S> of(LongStream seeds, LongFunction<S> generator, Function<S, Comparison> simulation) {
         Map<S, Comparison> all = new LinkedHashMap<>();
         seeds.mapToObj(generator).forEach(it -> all.put(it, simulation.apply(it)));
         return new Results<>(all);
@@ -80,8 +75,7 @@ record Results<S>(Map<S, Comparison> byScenario) {
 
     /** Prints the scenarios in which we lose, and then the figures that all families have. */
     void print() {
-        describe(it -> it.isClearlyWorse() || it.excess() > NOTABLE_EXCESS)
-                .forEach(System.out::println);
+        describe(it -> it.isClearlyWorse() || it.excess() > NOTABLE_EXCESS).forEach(System.out::println);
         printRow("scenarios", byScenario.size());
         printRow("clearly worse than round robin, %", clearlyWorsePercent());
         printRow("worst excess of failed calls, points", max(Comparison::excess));

@@ -37,7 +37,8 @@ enum Rule {
     List<Endpoint> apply(List<Endpoint> all, Wish wish) {
         return switch (this) {
             case NONE -> all;
-            case API_VERSION -> all.stream().filter(it -> it.version() == wish.version).toList();
+            case API_VERSION ->
+                all.stream().filter(it -> it.version() == wish.version).toList();
             case API_VERSION_WITH_FALLBACK -> prefer(all, it -> it.version() == wish.version);
             case HINT -> wish.version == 2 ? prefer(all, it -> it.number() == 0) : all;
             case STICKY_SESSION -> prefer(all, it -> it.target().host().equals(wish.session));
@@ -55,9 +56,8 @@ enum Rule {
     /** Shuffles the list in a way that is fixed for each caller, and takes its first elements. */
     private static List<Endpoint> subset(List<Endpoint> all, int caller) {
         return all.stream()
-                .sorted(
-                        Comparator.comparingDouble(
-                                it -> Dice.ofRun(it.target().hashCode(), caller).fraction()))
+                .sorted(Comparator.comparingDouble(
+                        it -> Dice.ofRun(it.target().hashCode(), caller).fraction()))
                 .limit(SUBSET_SIZE)
                 .toList();
     }

@@ -26,26 +26,14 @@ record Scenario(
         this(seed, service, traffic, incident, Condition.NONE, seconds);
     }
 
-    Scenario(
-            long seed,
-            Service service,
-            Traffic traffic,
-            Incident incident,
-            Condition condition,
-            double seconds) {
+    Scenario(long seed, Service service, Traffic traffic, Incident incident, Condition condition, double seconds) {
         this(seed, service, traffic, incident, condition, incident.from, seconds);
     }
 
     /** Returns the same scenario with healthy instances, in which only unavoidable calls fail. */
     Scenario withoutFault() {
         return new Scenario(
-                seed,
-                service,
-                traffic,
-                Incident.ofOne(Fault.NONE, incident.from),
-                condition,
-                measuredFrom,
-                seconds);
+                seed, service, traffic, Incident.ofOne(Fault.NONE, incident.from), condition, measuredFrom, seconds);
     }
 
     /**
@@ -77,8 +65,7 @@ record Scenario(
         }
 
         Service withWeights(List<Integer> weights) {
-            return new Service(
-                    instances, workers, queueLimit, rateLimit, dropsAbandonedWork, cache, weights);
+            return new Service(instances, workers, queueLimit, rateLimit, dropsAbandonedWork, cache, weights);
         }
 
         int weightAt(int position) {
@@ -101,13 +88,7 @@ record Scenario(
      * @param rate the calls per second of all callers together
      * @param unreportedShare the share of calls whose end the caller never learns
      */
-    record Traffic(
-            int callers,
-            double rate,
-            Work work,
-            Background background,
-            double timeout,
-            double unreportedShare) {
+    record Traffic(int callers, double rate, Work work, Background background, double timeout, double unreportedShare) {
         static Traffic of(int callers, double rate, Work work, double timeout) {
             return new Traffic(callers, rate, work, Background.NONE, timeout, 0);
         }
@@ -176,14 +157,7 @@ record Scenario(
      * @param status what a healthy instance answers
      * @param luck from 0 to 1. A fault that hits a share of the requests hits those below it
      */
-    record Request(
-            double time,
-            int caller,
-            double work,
-            int status,
-            int cacheKey,
-            boolean isReported,
-            double luck) {}
+    record Request(double time, int caller, double work, int status, int cacheKey, boolean isReported, double luck) {}
 
     List<Request> requests(Dice dice) {
         List<Request> requests = new ArrayList<>();
@@ -193,20 +167,16 @@ record Scenario(
             int caller = dice.whole(0, traffic.callers - 1);
             int burstSize = condition.at(now).burstSize();
             for (int i = 0; i < burstSize; i++) {
-                requests.add(
-                        new Request(
-                                now,
-                                caller,
-                                traffic.work.draw(dice),
-                                traffic.background.drawStatus(dice),
-                                dice.whole(0, keys - 1),
-                                !dice.chance(traffic.unreportedShare),
-                                dice.fraction()));
+                requests.add(new Request(
+                        now,
+                        caller,
+                        traffic.work.draw(dice),
+                        traffic.background.drawStatus(dice),
+                        dice.whole(0, keys - 1),
+                        !dice.chance(traffic.unreportedShare),
+                        dice.fraction()));
             }
-            now +=
-                    burstSize
-                            * dice.gap(
-                                    traffic.rate * (incident.isActive(now) ? incident.spike : 1));
+            now += burstSize * dice.gap(traffic.rate * (incident.isActive(now) ? incident.spike : 1));
         }
         return requests;
     }
@@ -225,11 +195,8 @@ record Scenario(
 
     /** Returns whether exactly one instance visibly fails all its calls, and never recovers. */
     boolean hasOneBrokenInstance() {
-        boolean failsAll =
-                incident.fault instanceof Fault.Hang
-                        || incident.fault instanceof Fault.WrongStatus wrong
-                                && wrong.status() != 200
-                                && wrong.share() == 1;
+        boolean failsAll = incident.fault instanceof Fault.Hang
+                || incident.fault instanceof Fault.WrongStatus wrong && wrong.status() != 200 && wrong.share() == 1;
         return failsAll && incident.sick == 1 && incident.to > seconds;
     }
 }

@@ -10,7 +10,6 @@ import io.gossipdiscovery.calls.Scenario.Incident;
 import io.gossipdiscovery.calls.Scenario.Service;
 import io.gossipdiscovery.calls.Scenario.Traffic;
 import io.gossipdiscovery.calls.Scenario.Work;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -52,10 +51,9 @@ final class ScenarioGenerator {
         SCALE_UP(1),
         SPIKE(1);
 
-        static final List<Kind> WEIGHTED =
-                Arrays.stream(values())
-                        .flatMap(it -> Collections.nCopies(it.weight, it).stream())
-                        .toList();
+        static final List<Kind> WEIGHTED = Arrays.stream(values())
+                .flatMap(it -> Collections.nCopies(it.weight, it).stream())
+                .toList();
 
         private final int weight;
 
@@ -139,17 +137,17 @@ final class ScenarioGenerator {
         }
         double rate = dice.logUniform(5, 5000);
         double meanWork = dice.logUniform(0.005, Math.min(2, 500 / rate));
-        double heaviest =
-                rate * Collections.max(weights) / weights.stream().mapToInt(it -> it).sum();
+        double heaviest = rate
+                * Collections.max(weights)
+                / weights.stream().mapToInt(it -> it).sum();
         int workers = (int) Math.ceil(heaviest * meanWork / dice.uniform(0.1, 0.8));
-        Traffic traffic =
-                new Traffic(
-                        (int) dice.logUniform(1, 11),
-                        rate,
-                        drawWork(meanWork),
-                        drawBackground(),
-                        meanWork * dice.logUniform(20, MAX_TIMEOUT_FACTOR),
-                        0);
+        Traffic traffic = new Traffic(
+                (int) dice.logUniform(1, 11),
+                rate,
+                drawWork(meanWork),
+                drawBackground(),
+                meanWork * dice.logUniform(20, MAX_TIMEOUT_FACTOR),
+                0);
         double seconds = Math.max(12, Math.min(900, 20_000 / rate));
         Fault fault = kind == Kind.LOST_CACHE ? Fault.NONE : drawFault(rate, seconds);
         return new Scenario(
@@ -163,7 +161,8 @@ final class ScenarioGenerator {
     private static Scenario withAmpleRoom(Scenario drawn) {
         double slowness = drawn.condition().maxSlowness();
         Service service = drawn.service();
-        int workers = (int) (4 * slowness * service.workers()) + drawn.condition().burstSize();
+        int workers =
+                (int) (4 * slowness * service.workers()) + drawn.condition().burstSize();
         return new Scenario(
                 drawn.seed(),
                 new Service(
@@ -183,7 +182,8 @@ final class ScenarioGenerator {
     private Scenario drawCombination() {
         Scenario healthy = drawHealthy();
         double from = Math.rint(dice.uniform(40, 80));
-        double seconds = from + Math.max(120, Math.min(600, 10_000 / healthy.traffic().rate()));
+        double seconds =
+                from + Math.max(120, Math.min(600, 10_000 / healthy.traffic().rate()));
         return new Scenario(
                 seed,
                 healthy.service(),
@@ -228,9 +228,7 @@ final class ScenarioGenerator {
     }
 
     private Fault drawBreakdown() {
-        return dice.chance(0.25)
-                ? new Fault.Hang()
-                : new Fault.WrongStatus(dice.oneOf(List.of(500, 500, 503, 404)), 1);
+        return dice.chance(0.25) ? new Fault.Hang() : new Fault.WrongStatus(dice.oneOf(List.of(500, 500, 503, 404)), 1);
     }
 
     /** A condition begins together with the fault, or up to 40 seconds before or after it. */
@@ -244,13 +242,9 @@ final class ScenarioGenerator {
         return switch (dice.whole(1, 7)) {
             case 1, 2 -> new Condition.SlowDatabase(dice.logUniform(1.5, 6), from, to);
             case 3 -> new Condition.Rejections(429, dice.logUniform(0.01, 0.2), from);
-            case 4 ->
-                    new Condition.Rejections(
-                            dice.oneOf(List.of(500, 503)), dice.logUniform(0.01, 0.2), from);
+            case 4 -> new Condition.Rejections(dice.oneOf(List.of(500, 503)), dice.logUniform(0.01, 0.2), from);
             case 5 -> new Condition.Timeouts(dice.logUniform(0.005, 0.05), from);
-            case 6 ->
-                    new Condition.LongRequests(
-                            dice.logUniform(0.003, 0.03), dice.logUniform(100, 1000));
+            case 6 -> new Condition.LongRequests(dice.logUniform(0.003, 0.03), dice.logUniform(100, 1000));
             default -> new Condition.Bursts((int) dice.logUniform(5, 60));
         };
     }
@@ -276,10 +270,7 @@ final class ScenarioGenerator {
         Background background = drawBackground();
         boolean hasCache = kind == Kind.LOST_CACHE || dice.chance(0.08);
         double hitShare = hasCache ? dice.uniform(0.5, 0.95) : 0;
-        double admittedShare =
-                background.isAfterWork()
-                        ? 1
-                        : 1 - background.errorShare() - background.declinedShare();
+        double admittedShare = background.isAfterWork() ? 1 : 1 - background.errorShare() - background.declinedShare();
         double workPerCall = admittedShare * (1 - hitShare) * meanWork;
 
         // The number of workers is whole, so the rate is adjusted to give exactly the load.
@@ -292,8 +283,7 @@ final class ScenarioGenerator {
             return Optional.empty();
         }
         Work work = drawWork(meanWork);
-        Service service =
-                drawService((int) workers, rate * admittedShare / instances, hitShare, meanWork);
+        Service service = drawService((int) workers, rate * admittedShare / instances, hitShare, meanWork);
         double unreportedShare = dice.chance(0.3) ? dice.logUniform(0.0005, 0.01) : 0;
         Traffic traffic = new Traffic(callers, rate, work, background, FOR_EVER, unreportedShare);
         return withSufficientTimeout(service, traffic, meanWork);
@@ -326,22 +316,17 @@ final class ScenarioGenerator {
         }
         boolean dropsWork = dice.chance(0.3);
         int queueLimit = dice.chance(0.2) ? (int) (workers * dice.logUniform(1, 20)) : UNLIMITED;
-        int rateLimit =
-                dice.chance(0.1) ? (int) Math.ceil(rateOfOne * dice.uniform(1.2, 3)) : UNLIMITED;
+        int rateLimit = dice.chance(0.1) ? (int) Math.ceil(rateOfOne * dice.uniform(1.2, 3)) : UNLIMITED;
         return new Service(instances, workers, queueLimit, rateLimit, dropsWork, cache);
     }
 
     /** Draws a timeout, and raises it until the healthy service works under round robin. */
-    private Optional<Scenario> withSufficientTimeout(
-            Service service, Traffic traffic, double meanWork) {
+    private Optional<Scenario> withSufficientTimeout(Service service, Traffic traffic, double meanWork) {
         double seconds = Math.min(1400, Math.max(100, 6000 / traffic.rate()));
         double allowedPercent = 100 * traffic.background().errorShare() + TOLERATED_PERCENT;
-        for (double factor = dice.logUniform(3, MAX_TIMEOUT_FACTOR);
-                factor <= MAX_TIMEOUT_FACTOR;
-                factor *= 1.5) {
+        for (double factor = dice.logUniform(3, MAX_TIMEOUT_FACTOR); factor <= MAX_TIMEOUT_FACTOR; factor *= 1.5) {
             Traffic limited = traffic.withTimeout(factor * meanWork);
-            Scenario healthy =
-                    new Scenario(seed, service, limited, Incident.ofOne(Fault.NONE, 0), seconds);
+            Scenario healthy = new Scenario(seed, service, limited, Incident.ofOne(Fault.NONE, 0), seconds);
             Tally tally = new Tally();
             new ScenarioRun(healthy, 0, Policy.RoundRobin::new, tally).run();
             if (tally.failedPercent() <= allowedPercent) {
@@ -353,8 +338,7 @@ final class ScenarioGenerator {
 
     private Scenario withIncident(Service service, Traffic traffic) {
         // In one scenario of ten, the callers have never seen the healthy service.
-        double from =
-                !kind.changesInstances() && dice.chance(0.1) ? 0 : Math.rint(dice.uniform(40, 80));
+        double from = !kind.changesInstances() && dice.chance(0.1) ? 0 : Math.rint(dice.uniform(40, 80));
         double longest = Math.max(120, Math.min(600, 30_000 / traffic.rate()));
         boolean ends = kind.canEnd() && dice.chance(0.5);
         double to = ends ? from + Math.rint(dice.logUniform(3, 120)) : FOR_EVER;
@@ -365,10 +349,7 @@ final class ScenarioGenerator {
     }
 
     private Fault drawFault(double rate, double seconds) {
-        ColdStart cold =
-                new ColdStart(
-                        dice.logUniform(2, 10),
-                        Math.max(20, rate / instances * dice.logUniform(5, 60)));
+        ColdStart cold = new ColdStart(dice.logUniform(2, 10), Math.max(20, rate / instances * dice.logUniform(5, 60)));
         double gap = Math.max(1, Math.min(dice.logUniform(5, 60), 0.8 * seconds / instances));
         return switch (kind) {
             case NONE, SPIKE -> Fault.NONE;
@@ -383,9 +364,7 @@ final class ScenarioGenerator {
             case LOST_CACHE -> new Fault.LostCache();
             case ROLLOUT -> new Fault.Rollout(instances, gap, cold);
             case RESTART -> new Fault.Rollout(1, gap, cold);
-            case SCALE_UP ->
-                    new Fault.ScaleUp(
-                            dice.whole(1, instances), dice.chance(0.7) ? cold : ColdStart.NONE);
+            case SCALE_UP -> new Fault.ScaleUp(dice.whole(1, instances), dice.chance(0.7) ? cold : ColdStart.NONE);
         };
     }
 

@@ -5,7 +5,6 @@ import io.gossipdiscovery.calls.Scenario.Request;
 import io.gossipdiscovery.calls.Server.Answer;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -114,7 +113,8 @@ final class ScenarioRun {
             // A read timeout and the cancellation by a time limiter are reported alike.
             Outcome outcome = isLate ? Outcome.TIMEOUT : Outcome.ofHttpStatus(answer.status());
             timeline.at(
-                    Math.min(answer.time(), deadline), () -> choice.onEnd().get().accept(outcome));
+                    Math.min(answer.time(), deadline),
+                    () -> choice.onEnd().get().accept(outcome));
         }
         if (request.time() >= scenario.measuredFrom()) {
             tally.count(!isLate && answer.isRight());

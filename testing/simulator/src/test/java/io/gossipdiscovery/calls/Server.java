@@ -7,7 +7,6 @@ import io.gossipdiscovery.calls.Scenario.Incident;
 import io.gossipdiscovery.calls.Scenario.Request;
 import io.gossipdiscovery.calls.Scenario.Service;
 import io.gossipdiscovery.internal.balancer.Target;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -95,8 +94,7 @@ final class Server {
     void warmUp(Cache cache, Dice dice) {
         Background background = scenario.traffic().background();
         double goodShare = 1 - background.errorShare() - background.declinedShare();
-        double rateOfKey =
-                scenario.traffic().rate() * goodShare / service.instances() / cache.keys();
+        double rateOfKey = scenario.traffic().rate() * goodShare / service.instances() / cache.keys();
         double hitsPerMiss = rateOfKey * cache.timeToLive();
         for (int key = 0; key < cachedUntil.length; key++) {
             if (dice.chance(hitsPerMiss / (1 + hitsPerMiss))) {
@@ -117,14 +115,10 @@ final class Server {
             return Answer.NEVER;
         }
         Condition condition = scenario.condition().at(now);
-        if (condition instanceof Condition.Rejections it
-                && now >= it.from()
-                && request.luck() < it.share()) {
+        if (condition instanceof Condition.Rejections it && now >= it.from() && request.luck() < it.share()) {
             return new Answer(it.status(), now + AT_ONCE, false);
         }
-        if (condition instanceof Condition.Timeouts it
-                && now >= it.from()
-                && request.luck() < it.share()) {
+        if (condition instanceof Condition.Timeouts it && now >= it.from() && request.luck() < it.share()) {
             return Answer.NEVER;
         }
         if (fault instanceof Fault.LostCache && !hasLostCache) {
@@ -175,9 +169,7 @@ final class Server {
         }
         double start = workers.nextStart(Math.max(awake, loadedAt));
         double dropTime =
-                service.dropsAbandonedWork()
-                        ? now + scenario.traffic().timeout()
-                        : Scenario.FOR_EVER;
+                service.dropsAbandonedWork() ? now + scenario.traffic().timeout() : Scenario.FOR_EVER;
         if (start > dropTime) {
             return Answer.NEVER;
         }

@@ -7,14 +7,12 @@ import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two instances lose their database, and only one of them recovers. */
 class SharedOutageTest {
@@ -26,24 +24,22 @@ class SharedOutageTest {
     @ParameterizedTest(name = "{0} calls a second, an outage of {1} s")
     @CsvSource({"2, 30", "2, 120", "5, 10", "5, 30", "5, 120"})
     void aCallerThatHasSeenTheOutageLosesAtMostTwiceAsManyCallsAfterwards(double rate, int outage) {
-        double seen =
-                IntStream.range(0, RUNS)
-                        .map(run -> lost(run, rate, outage))
-                        .average()
-                        .orElseThrow();
-        double unseen =
-                IntStream.range(0, RUNS).map(run -> lost(run, rate, 0)).average().orElseThrow();
+        double seen = IntStream.range(0, RUNS)
+                .map(run -> lost(run, rate, outage))
+                .average()
+                .orElseThrow();
+        double unseen = IntStream.range(0, RUNS)
+                .map(run -> lost(run, rate, 0))
+                .average()
+                .orElseThrow();
 
-        System.out.printf(
-                "%s calls a second, %d s: %.1f of 300 lost, control %.1f%n",
-                rate, outage, seen, unseen);
+        System.out.printf("%s calls a second, %d s: %.1f of 300 lost, control %.1f%n", rate, outage, seen, unseen);
         assertThat(seen).isLessThanOrEqualTo(2 * unseen);
     }
 
     private static int lost(int run, double rate, int outage) {
         Dice dice = new Dice(run);
-        Balancer<String> balancer =
-                new Balancer<>(it -> new Target(it, 80), dice::fraction, Duration.ZERO, true);
+        Balancer<String> balancer = new Balancer<>(it -> new Target(it, 80), dice::fraction, Duration.ZERO, true);
         balancer.update(
                 Stream.of("recovers", "broken")
                         .map(it -> Candidate.of(it, Priority.HEALTHY))
@@ -56,8 +52,7 @@ class SharedOutageTest {
             String instance = balancer.pick(List.of(), nanos).orElseThrow();
             boolean isOver = now >= HEALTHY_SECONDS + outage;
             boolean fails = isOver ? instance.equals("broken") : now >= HEALTHY_SECONDS;
-            balancer.start(instance, nanos)
-                    .end(fails ? Outcome.ERROR : Outcome.SUCCESS, nanos + 1_000_000);
+            balancer.start(instance, nanos).end(fails ? Outcome.ERROR : Outcome.SUCCESS, nanos + 1_000_000);
             afterwards += isOver ? 1 : 0;
             lost += isOver && fails ? 1 : 0;
         }

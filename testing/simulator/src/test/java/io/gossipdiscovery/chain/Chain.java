@@ -11,7 +11,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,8 +45,7 @@ final class Chain {
 
     private final List<String> applications;
     private final CatalogKeeper keeper = new CatalogKeeper();
-    private final PriorityQueue<Event> events =
-            new PriorityQueue<>(Comparator.comparingDouble(Event::time));
+    private final PriorityQueue<Event> events = new PriorityQueue<>(Comparator.comparingDouble(Event::time));
 
     private record Event(double time, Runnable task) {}
 
@@ -61,17 +59,14 @@ final class Chain {
     Replica start(String application, String version) {
         int next = applications.indexOf(application) + 1;
         Address address = Address.v4(0x0a000001 + replicas.size(), 7946);
-        Instance instance =
-                Instance.of(application, application + "-" + replicas.size(), address.host(), 80)
-                        .withVersion(version);
-        Member member =
-                new Member(
-                        NodeId.of(address, time(), 0),
-                        MemberStatus.ALIVE,
-                        1,
-                        Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(instance))));
-        Replica started =
-                new Replica(this, member, next < applications.size() ? applications.get(next) : "");
+        Instance instance = Instance.of(application, application + "-" + replicas.size(), address.host(), 80)
+                .withVersion(version);
+        Member member = new Member(
+                NodeId.of(address, time(), 0),
+                MemberStatus.ALIVE,
+                1,
+                Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(instance))));
+        Replica started = new Replica(this, member, next < applications.size() ? applications.get(next) : "");
         replicas.add(started);
         keeper.update(members(), nanos());
         replicas.stream()
@@ -85,7 +80,9 @@ final class Chain {
     }
 
     List<Replica> of(String application) {
-        return replicas.stream().filter(it -> it.instance.service().equals(application)).toList();
+        return replicas.stream()
+                .filter(it -> it.instance.service().equals(application))
+                .toList();
     }
 
     <T> T pick(List<T> from) {
@@ -138,13 +135,10 @@ final class Chain {
         List<Member> asked = survey.toAsk();
         replicas.stream()
                 .filter(it -> asked.contains(it.member))
-                .forEach(
-                        it ->
-                                survey.add(
-                                        it.member,
-                                        request.decodeResponse(
-                                                        it.calls.answer(request.phase(), nanos()))
-                                                .orElseThrow()));
+                .forEach(it -> survey.add(
+                        it.member,
+                        request.decodeResponse(it.calls.answer(request.phase(), nanos()))
+                                .orElseThrow()));
         return survey;
     }
 }

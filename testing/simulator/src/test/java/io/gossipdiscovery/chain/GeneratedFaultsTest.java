@@ -8,14 +8,6 @@ import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.internal.report.diagnosis.ProblemTracker;
 import io.gossipdiscovery.internal.report.metrics.CallGraph.Metrics;
 import io.gossipdiscovery.sim.runtime.SeedCount;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -25,6 +17,12 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A gateway calls orders, which calls tax, ten times a second and with the usual noise. Nine in ten
@@ -43,146 +41,121 @@ class GeneratedFaultsTest {
 
     @Test
     void anEdgeServiceFails() {
-        generate(
-                () -> {
-                    answer("gateway", () -> 500);
-                    watch(
-                            30,
-                            120,
-                            it ->
-                                    says(it, "gateway", "requests to gateway fail")
-                                            && it.problems().get(0).affectsCalls()
-                                            && errorRate(it, "gateway") > 0.35);
-                });
+        generate(() -> {
+            answer("gateway", () -> 500);
+            watch(
+                    30,
+                    120,
+                    it -> says(it, "gateway", "requests to gateway fail")
+                            && it.problems().get(0).affectsCalls()
+                            && errorRate(it, "gateway") > 0.35);
+        });
     }
 
     @Test
     void aRateLimitFailsTheCallers() {
-        generate(
-                () -> {
-                    answer("tax", () -> chain.chance(0.27) ? 429 : 200);
-                    watch(
-                            30,
-                            120,
-                            it ->
-                                    says(it, "tax", "4xx", ": 429.")
-                                            && row(it, "tax").clientErrors() > 50);
-                });
+        generate(() -> {
+            answer("tax", () -> chain.chance(0.27) ? 429 : 200);
+            watch(
+                    30,
+                    120,
+                    it -> says(it, "tax", "4xx", ": 429.") && row(it, "tax").clientErrors() > 50);
+        });
     }
 
     @Test
     void twoCausesAreToldApart() {
-        generate(
-                () -> {
-                    String broken = chain.pick(NAMES);
-                    answer(broken, () -> 500);
-                    for (String cause :
-                            List.of(
-                                    "CannotGetJdbcConnectionException",
-                                    "CannotAcquireLockException")) {
-                        chain.of(broken).forEach(it -> it.exception = cause);
-                        watch(30, 60, it -> says(it, broken, "Mostly GET /{id}: 500, " + cause));
-                    }
-                });
+        generate(() -> {
+            String broken = chain.pick(NAMES);
+            answer(broken, () -> 500);
+            for (String cause : List.of("CannotGetJdbcConnectionException", "CannotAcquireLockException")) {
+                chain.of(broken).forEach(it -> it.exception = cause);
+                watch(30, 60, it -> says(it, broken, "Mostly GET /{id}: 500, " + cause));
+            }
+        });
     }
 
     @Test
     void aQueryTakes400InsteadOf20Milliseconds() {
-        generate(
-                () -> {
-                    String broken = chain.pick(NAMES);
-                    chain.of(broken).forEach(it -> it.medianSeconds = 0.4);
-                    watch(
-                            30,
-                            300,
-                            it ->
-                                    says(it, broken, "take over")
-                                            && row(it, broken).p95Millis() > 400);
-                });
+        generate(() -> {
+            String broken = chain.pick(NAMES);
+            chain.of(broken).forEach(it -> it.medianSeconds = 0.4);
+            watch(
+                    30,
+                    300,
+                    it -> says(it, broken, "take over") && row(it, broken).p95Millis() > 400);
+        });
     }
 
     @Test
     void aRecurringFaultIsListedAndLogged() {
-        generate(
-                () -> {
-                    ProblemTracker log = new ProblemTracker(chain.of("orders").get(0).balancers);
-                    BooleanSupplier isLogged =
-                            () ->
-                                    !log.update(CatalogSnapshot.empty(), List.of(), chain.nanos())
-                                            .isEmpty();
-                    IntStream.range(0, 30).forEach(it -> chain.in(it, isLogged::getAsBoolean));
-                    answer("tax", () -> chain.now % 10 < 2 ? 500 : 200);
-                    watch(30, 180, it -> isLogged.getAsBoolean() && says(it, "tax", "fail"));
-                });
+        generate(() -> {
+            ProblemTracker log = new ProblemTracker(chain.of("orders").get(0).balancers);
+            BooleanSupplier isLogged = () -> !log.update(CatalogSnapshot.empty(), List.of(), chain.nanos())
+                    .isEmpty();
+            IntStream.range(0, 30).forEach(it -> chain.in(it, isLogged::getAsBoolean));
+            answer("tax", () -> chain.now % 10 < 2 ? 500 : 200);
+            watch(30, 180, it -> isLogged.getAsBoolean() && says(it, "tax", "fail"));
+        });
     }
 
     @Test
     void aSurgeMeetsARateLimit() {
-        generate(
-                () -> {
-                    String broken = chain.pick(NAMES);
-                    chain.rate *= 5;
-                    answer(broken, () -> chain.chance(0.73) ? 429 : 200);
-                    watch(30, 120, it -> says(it, broken, "4xx", ": 429."));
-                });
+        generate(() -> {
+            String broken = chain.pick(NAMES);
+            chain.rate *= 5;
+            answer(broken, () -> chain.chance(0.73) ? 429 : 200);
+            watch(30, 120, it -> says(it, broken, "4xx", ": 429."));
+        });
     }
 
     @Test
     void noCallerIsBlamedAfterARepair() {
-        generate(
-                () -> {
-                    int status = chain.pick(List.of(500, 429));
-                    double share = chain.pick(List.of(0.3, 1.0));
-                    answer("tax", () -> chain.chance(share) ? status : 200);
-                    chain.run(chain.random.nextDouble(30, 120));
-                    answer("tax", () -> 200);
-                    watch(0, 45, it -> it.problems().isEmpty() || says(it, "tax"));
-                    watch(0, 45, it -> it.problems().isEmpty());
-                });
+        generate(() -> {
+            int status = chain.pick(List.of(500, 429));
+            double share = chain.pick(List.of(0.3, 1.0));
+            answer("tax", () -> chain.chance(share) ? status : 200);
+            chain.run(chain.random.nextDouble(30, 120));
+            answer("tax", () -> 200);
+            watch(0, 45, it -> it.problems().isEmpty() || says(it, "tax"));
+            watch(0, 45, it -> it.problems().isEmpty());
+        });
     }
 
     @ParameterizedTest(name = "{0}, and then {1}")
     @CsvSource({"orders, tax", "tax, orders"})
     void aSecondFaultFollowsARepair(String first, String second) {
-        generate(
-                () -> {
-                    answer(first, () -> 500);
-                    chain.run(chain.random.nextDouble(30, 120));
-                    answer(first, () -> 200);
-                    chain.run(chain.random.nextDouble(20, 60));
-                    answer(second, () -> 500);
-                    watch(30, 180, it -> says(it, second, "fail"));
-                });
+        generate(() -> {
+            answer(first, () -> 500);
+            chain.run(chain.random.nextDouble(30, 120));
+            answer(first, () -> 200);
+            chain.run(chain.random.nextDouble(20, 60));
+            answer(second, () -> 500);
+            watch(30, 180, it -> says(it, second, "fail"));
+        });
     }
 
     @Test
     void outagesThatHaveEndedDoNotExplainAMilderOne() {
-        generate(
-                () -> {
-                    boolean isLatency = chain.chance(0.5);
-                    BiConsumer<String, Double> spoil =
-                            (name, share) ->
-                                    chain.of(name)
-                                            .forEach(
-                                                    it -> {
-                                                        it.usualSlow = isLatency ? share : 0;
-                                                        it.usualErrors = isLatency ? 0 : share;
-                                                    });
-                    for (String broken : List.of("tax", "tax", chain.pick(NAMES))) {
-                        spoil.accept(broken, 1.0);
-                        chain.run(35);
-                        spoil.accept(broken, 0.0);
-                        chain.run(chain.random.nextDouble(40, 80));
-                    }
-                    spoil.accept("orders", 0.15);
-                    watch(
-                            0,
-                            30,
-                            it ->
-                                    it.problems().stream()
-                                            .noneMatch(any -> any.subject().equals("tax")));
-                    watch(0, 30, it -> says(it, "orders"));
-                });
+        generate(() -> {
+            boolean isLatency = chain.chance(0.5);
+            BiConsumer<String, Double> spoil = (name, share) -> chain.of(name).forEach(it -> {
+                it.usualSlow = isLatency ? share : 0;
+                it.usualErrors = isLatency ? 0 : share;
+            });
+            for (String broken : List.of("tax", "tax", chain.pick(NAMES))) {
+                spoil.accept(broken, 1.0);
+                chain.run(35);
+                spoil.accept(broken, 0.0);
+                chain.run(chain.random.nextDouble(40, 80));
+            }
+            spoil.accept("orders", 0.15);
+            watch(
+                    0,
+                    30,
+                    it -> it.problems().stream().noneMatch(any -> any.subject().equals("tax")));
+            watch(0, 30, it -> says(it, "orders"));
+        });
     }
 
     /**
@@ -195,44 +168,39 @@ class GeneratedFaultsTest {
                 20,
                 () -> {
                     chain.start("orders", 100 - chain.of("orders").size());
-                    IntStream.range(0, 5)
-                            .forEach(any -> chain.start("orders", "1.5").hasWrongProxy = true);
-                    chain.replicas.forEach(
-                            it -> {
-                                it.usualErrors = 0;
-                                it.usualNotFound = 0;
-                            });
+                    IntStream.range(0, 5).forEach(any -> chain.start("orders", "1.5").hasWrongProxy = true);
+                    chain.replicas.forEach(it -> {
+                        it.usualErrors = 0;
+                        it.usualNotFound = 0;
+                    });
                     chain.rate = 420;
                     watch(
                             62,
                             80,
-                            it ->
-                                    it.callGraph().asked() < 70
-                                            && Math.abs(row(it, "tax").calls() / 60.0 - 420) < 20
-                                            && Math.abs(errorRate(it, "tax") - 0.048) < 0.005);
+                            it -> it.callGraph().asked() < 70
+                                    && Math.abs(row(it, "tax").calls() / 60.0 - 420) < 20
+                                    && Math.abs(errorRate(it, "tax") - 0.048) < 0.005);
                 },
                 false);
     }
 
     @Test
     void aBadVersionIsNamedBesideAnOldOneThatHasErrorsToo() {
-        generate(
-                () -> {
-                    answer("tax", () -> chain.chance(0.08) ? 500 : 200);
-                    chain.run(120);
-                    chain.start("tax", "1.5").fault = () -> 500;
-                    watch(30, 90, it -> says(it, "tax", "tax 1.5 fails"));
-                });
+        generate(() -> {
+            answer("tax", () -> chain.chance(0.08) ? 500 : 200);
+            chain.run(120);
+            chain.start("tax", "1.5").fault = () -> 500;
+            watch(30, 90, it -> says(it, "tax", "tax 1.5 fails"));
+        });
     }
 
     @Test
     void aScannerRaisesNoEntry() {
-        generate(
-                () -> {
-                    chain.rate *= 5;
-                    answer("gateway", () -> chain.chance(0.8) ? 404 : 200);
-                    watch(0, 90, it -> it.problems().isEmpty());
-                });
+        generate(() -> {
+            chain.rate *= 5;
+            answer("gateway", () -> chain.chance(0.8) ? 404 : 200);
+            watch(0, 90, it -> it.problems().isEmpty());
+        });
     }
 
     private void generate(Runnable incident) {
@@ -240,16 +208,14 @@ class GeneratedFaultsTest {
     }
 
     private void generate(int seeds, Runnable incident, boolean isAdaptive) {
-        LongStream.rangeClosed(1, SeedCount.of(seeds))
-                .forEach(
-                        it -> {
-                            seed = it;
-                            chain = new Chain(seed, NAMES.toArray(String[]::new));
-                            chain.isAdaptive = isAdaptive;
-                            NAMES.forEach(name -> chain.start(name, chain.random.nextInt(1, 4)));
-                            chain.run(chain.random.nextDouble(120, 600));
-                            incident.run();
-                        });
+        LongStream.rangeClosed(1, SeedCount.of(seeds)).forEach(it -> {
+            seed = it;
+            chain = new Chain(seed, NAMES.toArray(String[]::new));
+            chain.isAdaptive = isAdaptive;
+            NAMES.forEach(name -> chain.start(name, chain.random.nextInt(1, 4)));
+            chain.run(chain.random.nextDouble(120, 600));
+            incident.run();
+        });
     }
 
     @AfterEach
@@ -273,12 +239,11 @@ class GeneratedFaultsTest {
             Diagnosis shown = chain.look();
             looks++;
             if (!isRight.test(shown)) {
-                misses.add(
-                        "seed %d after %d s: %s"
-                                .formatted(
-                                        seed,
-                                        second,
-                                        shown.problems().stream().map(Problem::text).toList()));
+                misses.add("seed %d after %d s: %s"
+                        .formatted(
+                                seed,
+                                second,
+                                shown.problems().stream().map(Problem::text).toList()));
             }
             chain.run(3);
         }

@@ -5,16 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.internal.report.diagnosis.CallSurvey;
 import io.gossipdiscovery.internal.report.diagnosis.CanaryCheck;
 import io.gossipdiscovery.sim.runtime.SeedCount;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * One instance of a new version joins 2 to 10 old ones, each of which gets three or more calls a
@@ -37,20 +35,15 @@ class GeneratedReleasesTest {
     }
 
     /** The seconds until the check has passed and until the page has named the version. */
-    private record Run(
-            long seed, int passedAfter, int namedAfter, int failedCalls, String message) {}
+    private record Run(long seed, int passedAfter, int namedAfter, int failedCalls, String message) {}
 
     @ParameterizedTest
     @EnumSource(names = {"GOOD", "GOOD_BUT_COLD"})
     void aGoodVersionPassesAndIsNotSaidToFail(Release release) {
         List<Run> runs = runs(release, true, 200);
 
-        assertThat(runs)
-                .filteredOn(it -> it.passedAfter == NEVER)
-                .hasSizeLessThanOrEqualTo(runs.size() * 3 / 100);
-        assertThat(runs)
-                .filteredOn(it -> it.namedAfter != NEVER)
-                .hasSizeLessThanOrEqualTo(runs.size() / 100);
+        assertThat(runs).filteredOn(it -> it.passedAfter == NEVER).hasSizeLessThanOrEqualTo(runs.size() * 3 / 100);
+        assertThat(runs).filteredOn(it -> it.namedAfter != NEVER).hasSizeLessThanOrEqualTo(runs.size() / 100);
     }
 
     @ParameterizedTest
@@ -72,16 +65,13 @@ class GeneratedReleasesTest {
     }
 
     private static void assertHardlyAnyPasses(List<Run> runs) {
-        assertThat(runs)
-                .filteredOn(it -> it.passedAfter != NEVER)
-                .hasSizeLessThanOrEqualTo(runs.size() / 100);
+        assertThat(runs).filteredOn(it -> it.passedAfter != NEVER).hasSizeLessThanOrEqualTo(runs.size() / 100);
     }
 
     private static List<Run> runs(Release release, boolean isAdaptive, int seeds) {
-        List<Run> all =
-                LongStream.rangeClosed(1, SeedCount.of(seeds))
-                        .mapToObj(it -> run(it, release, isAdaptive))
-                        .toList();
+        List<Run> all = LongStream.rangeClosed(1, SeedCount.of(seeds))
+                .mapToObj(it -> run(it, release, isAdaptive))
+                .toList();
         System.out.printf(
                 "%s%s, %d runs: passed %s, named %s, median of failed calls %d%n",
                 release,
@@ -113,12 +103,11 @@ class GeneratedReleasesTest {
         double errors = chain.pick(List.of(0.0, 0.005, 0.02));
         double notFound = chain.pick(List.of(0.0, 0.03, 0.03, 0.3));
         double seconds = chain.pick(List.of(0.012, 0.03, 0.1, 0.4));
-        Consumer<Replica> usual =
-                it -> {
-                    it.usualErrors = errors;
-                    it.usualNotFound = notFound;
-                    it.medianSeconds = seconds;
-                };
+        Consumer<Replica> usual = it -> {
+            it.usualErrors = errors;
+            it.usualNotFound = notFound;
+            it.medianSeconds = seconds;
+        };
         chain.of("orders").forEach(usual);
         chain.run(chain.random.nextDouble(120, 240));
 
@@ -139,8 +128,7 @@ class GeneratedReleasesTest {
             case FAILS_ALL -> canary.fault = () -> 500;
             case FAILS_A_FIFTH -> canary.fault = () -> chain.chance(0.2) ? 500 : 200;
             case ANSWERS_A_FIFTH_WITH_404 -> canary.fault = () -> chain.chance(0.2) ? 404 : 200;
-            case TEN_TIMES_SLOWER ->
-                    canary.medianSeconds = Math.max(0.26, 10 * canary.medianSeconds);
+            case TEN_TIMES_SLOWER -> canary.medianSeconds = Math.max(0.26, 10 * canary.medianSeconds);
         }
     }
 

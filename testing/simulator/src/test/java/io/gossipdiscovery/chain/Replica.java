@@ -12,7 +12,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,12 +59,8 @@ final class Replica {
         this.member = member;
         this.callee = callee;
         instance = member.instances().get(0);
-        balancer =
-                new Balancer<>(
-                        it -> Target.of(it.instance),
-                        chain.random.split()::nextDouble,
-                        Duration.ZERO,
-                        chain.isAdaptive);
+        balancer = new Balancer<>(
+                it -> Target.of(it.instance), chain.random.split()::nextDouble, Duration.ZERO, chain.isAdaptive);
         balancers.add(new NamedBalancer(callee, balancer));
         calls = new LocalCalls(balancers);
     }
@@ -79,28 +74,22 @@ final class Replica {
         long start = chain.nanos();
         CallWindow window = calls.served().window();
         CallWindow.Second second = window.startTiming(start);
-        IntConsumer done =
-                status -> {
-                    window.stopTiming(second, chain.nanos() - start);
-                    window.addServed(status, chain.nanos());
-                    if (status >= 400) {
-                        calls.served()
-                                .remember(
-                                        new Failure("GET", "/{id}", status, exception),
-                                        chain.nanos());
-                    }
-                    reply.accept(status);
-                };
-        chain.in(
-                work(),
-                () -> {
-                    int status = ownStatus();
-                    if (status != 200 || callee.isEmpty()) {
-                        done.accept(status);
-                    } else {
-                        call(it -> done.accept(it == 200 || it == 404 ? 200 : 500));
-                    }
-                });
+        IntConsumer done = status -> {
+            window.stopTiming(second, chain.nanos() - start);
+            window.addServed(status, chain.nanos());
+            if (status >= 400) {
+                calls.served().remember(new Failure("GET", "/{id}", status, exception), chain.nanos());
+            }
+            reply.accept(status);
+        };
+        chain.in(work(), () -> {
+            int status = ownStatus();
+            if (status != 200 || callee.isEmpty()) {
+                done.accept(status);
+            } else {
+                call(it -> done.accept(it == 200 || it == 404 ? 200 : 500));
+            }
+        });
     }
 
     private double work() {
@@ -123,14 +112,12 @@ final class Replica {
 
     private void call(IntConsumer reply) {
         Call<Replica> call =
-                balancer.start(
-                        balancer.pick(List.of(), chain.nanos()).orElseThrow(), chain.nanos());
-        IntConsumer done =
-                status -> {
-                    failedCalls += status >= 500 ? 1 : 0;
-                    call.end(Outcome.ofHttpStatus(status), chain.nanos());
-                    reply.accept(status);
-                };
+                balancer.start(balancer.pick(List.of(), chain.nanos()).orElseThrow(), chain.nanos());
+        IntConsumer done = status -> {
+            failedCalls += status >= 500 ? 1 : 0;
+            call.end(Outcome.ofHttpStatus(status), chain.nanos());
+            reply.accept(status);
+        };
         if (hasWrongProxy) {
             chain.in(0.002, () -> done.accept(502));
         } else {

@@ -3,7 +3,6 @@ package io.gossipdiscovery.conversations;
 import static io.gossipdiscovery.internal.config.Setting.LIFELINES;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
@@ -24,7 +23,6 @@ import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,26 +92,23 @@ final class ConversationCommands {
     /** {@code cluster <nodes> seed=<n> [interval=<duration>] [lifelines=<n>]}. */
     private void build(List<String> words) {
         int nodes = Integer.parseInt(words.get(0));
-        Map<String, String> options =
-                words.stream()
-                        .skip(1)
-                        .map(word -> word.split("="))
-                        .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+        Map<String, String> options = words.stream()
+                .skip(1)
+                .map(word -> word.split("="))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
         Duration period = duration(options.getOrDefault("interval", "1s"));
-        NodeConfig probe =
-                NodeConfig.lan()
-                        .with(PROBE_INTERVAL, period)
-                        .with(LIFELINES, Integer.parseInt(options.getOrDefault("lifelines", "0")));
+        NodeConfig probe = NodeConfig.lan()
+                .with(PROBE_INTERVAL, period)
+                .with(LIFELINES, Integer.parseInt(options.getOrDefault("lifelines", "0")));
         Duration delay = Duration.ofMillis(1);
         transcript = new Transcript(nodes);
-        cluster =
-                SimCluster.of(nodes)
-                        .seed(Long.parseLong(options.get("seed")))
-                        .scenario("conversation")
-                        .config(probe)
-                        .quality(LinkQuality.calm().withDelay(delay, delay))
-                        .traceListener(transcript)
-                        .build();
+        cluster = SimCluster.of(nodes)
+                .seed(Long.parseLong(options.get("seed")))
+                .scenario("conversation")
+                .config(probe)
+                .quality(LinkQuality.calm().withDelay(delay, delay))
+                .traceListener(transcript)
+                .build();
         transcript.of(cluster);
     }
 
@@ -152,24 +147,22 @@ final class ConversationCommands {
         int about = node(words.get(2));
         boolean isNothing = words.get(3).equals("nothing");
         MemberStatus status = isNothing ? null : MemberStatus.valueOf(words.get(3));
-        return () ->
-                words.get(0).equals("all")
-                        ? Scenario.everyoneSees(cluster, about, status)
-                        : cluster.node(node(words.get(0))).status(about).orElse(null) == status;
+        return () -> words.get(0).equals("all")
+                ? Scenario.everyoneSees(cluster, about, status)
+                : cluster.node(node(words.get(0))).status(about).orElse(null) == status;
     }
 
     private void members() {
         for (int i = 0; i < cluster.size(); i++) {
             if (cluster.node(i).isAlive()) {
                 List<Member> members = cluster.node(i).members();
-                transcript.addLine(
-                        transcript.name(members.get(0).id())
-                                + " knows: "
-                                + members.stream()
-                                        .skip(1)
-                                        .map(member -> Transcript.text(transcript, member))
-                                        .sorted()
-                                        .collect(Collectors.joining(", ")));
+                transcript.addLine(transcript.name(members.get(0).id())
+                        + " knows: "
+                        + members.stream()
+                                .skip(1)
+                                .map(member -> Transcript.text(transcript, member))
+                                .sorted()
+                                .collect(Collectors.joining(", ")));
             }
         }
     }
@@ -192,8 +185,7 @@ final class ConversationCommands {
         if (words.size() == 1) {
             cluster.network().block(from, to);
         } else {
-            TransportKind transport =
-                    words.get(1).equals("udp") ? TransportKind.UDP : TransportKind.TCP;
+            TransportKind transport = words.get(1).equals("udp") ? TransportKind.UDP : TransportKind.TCP;
             cluster.network().block(transport, from, to);
         }
     }
@@ -205,36 +197,25 @@ final class ConversationCommands {
         NodeId sender = cluster.node(from).id();
         NodeId about = transcript.id(words.get(2));
         long number = Long.parseLong(words.get(3));
-        Rumor rumor =
-                switch (words.get(1).toLowerCase(Locale.ROOT)) {
-                    case "alive" -> new Rumor.Alive(about, number);
-                    case "suspect" -> new Rumor.Suspect(about, number, sender, NO_REPLY);
-                    case "dead" -> new Rumor.Dead(about, number, sender, 0, NO_REPLY, null);
-                    case "left" -> new Rumor.Left(about, number, 0);
-                    case "generation" -> new Rumor.Alive(new NodeId(about.address(), number), 1);
-                    default -> forgedMetadata(number).toRumor(about);
-                };
-        PacketWriter packet =
-                new PacketWriter(cluster.node(from).config().cluster(), WireFormat.MAX_TCP_BYTES);
+        Rumor rumor = switch (words.get(1).toLowerCase(Locale.ROOT)) {
+            case "alive" -> new Rumor.Alive(about, number);
+            case "suspect" -> new Rumor.Suspect(about, number, sender, NO_REPLY);
+            case "dead" -> new Rumor.Dead(about, number, sender, 0, NO_REPLY, null);
+            case "left" -> new Rumor.Left(about, number, 0);
+            case "generation" -> new Rumor.Alive(new NodeId(about.address(), number), 1);
+            default -> forgedMetadata(number).toRumor(about);
+        };
+        PacketWriter packet = new PacketWriter(cluster.node(from).config().cluster(), WireFormat.MAX_TCP_BYTES);
         packet.begin(sender, cluster.node(to).id().generation(), new Message.Gossip());
         packet.add(RumorCodec.encode(rumor));
-        recorded(
-                () ->
-                        cluster.network()
-                                .send(
-                                        TransportKind.UDP,
-                                        from,
-                                        SimAddresses.of(to),
-                                        packet.finish()));
+        recorded(() -> cluster.network().send(TransportKind.UDP, from, SimAddresses.of(to), packet.finish()));
     }
 
     private static MemberMetadata forgedMetadata(long version) {
         List<Instance> forged = List.of(Instance.of("forged", "forged-1", "10.6.6.6", 666));
         RecordEncoder encoder = new RecordEncoder(new TreeMap<>());
         return new MemberMetadata(
-                version,
-                WireVersions.CURRENT,
-                encoder.encode(forged, List.of(), List.of(), List.of()));
+                version, WireVersions.CURRENT, encoder.encode(forged, List.of(), List.of(), List.of()));
     }
 
     /** {@code 150ms} or {@code 2s}. */

@@ -16,14 +16,12 @@ import io.gossipdiscovery.sim.history.Views;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.sim.trace.Trace;
 import io.gossipdiscovery.sim.trace.TraceListener;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes down packets and events so that a person can read them. Nodes are {@code a, b, c}. The
@@ -87,19 +85,12 @@ final class Transcript implements TraceListener {
     }
 
     @Override
-    public void packet(
-            String what, int node, int peer, TransportKind transport, ByteBuffer content) {
+    public void packet(String what, int node, int peer, TransportKind transport, ByteBuffer content) {
         boolean isSent = what.equals("send") || what.equals("blocked");
         if (isSent && isRecording && peer != SimAddresses.UNKNOWN) {
             String state = what.equals("blocked") ? ", lost" : state(peer);
             String by = transport == TransportKind.TCP ? " (TCP)" : "";
-            add(
-                    name(node)
-                            + " -> "
-                            + target(peer, content)
-                            + " "
-                            + text(node, content, by)
-                            + state);
+            add(name(node) + " -> " + target(peer, content) + " " + text(node, content, by) + state);
         }
     }
 
@@ -116,8 +107,7 @@ final class Transcript implements TraceListener {
             add(watcher + " forgets " + member);
         } else if (before == null || !before.id().equals(after.id())) {
             add(watcher + " adds " + member + (isAlive(after) ? "" : ", " + after.status()));
-        } else if (before.status() != after.status()
-                || before.incarnation() != after.incarnation()) {
+        } else if (before.status() != after.status() || before.incarnation() != after.incarnation()) {
             String whom = member + incarnation(after.incarnation());
             add(watcher + String.format(Locale.ROOT, verb(before, after), whom));
         }
@@ -140,15 +130,13 @@ final class Transcript implements TraceListener {
         }
         switch (what) {
             case "starts", "crashes", "leaves", "stops", "pauses", "resumes", "is killed" ->
-                    add(name(node) + " " + what);
+                add(name(node) + " " + what);
             case "changes id" -> add(before + " becomes " + name(node));
             case "refutes" -> add(name(node) + " refutes" + incarnation((Long) detail));
-            case "probe failed" ->
-                    add(name(node) + "'s probe of " + name((NodeId) detail) + " fails");
+            case "probe failed" -> add(name(node) + "'s probe of " + name((NodeId) detail) + " fails");
             case "rejects" -> add(name(node) + " drops a packet: " + lower(detail));
             case "local health" -> add(name(node) + "'s health is " + detail);
-            case "lifeline broken" ->
-                    add(name(node) + "'s lifeline to " + name((int) detail) + " breaks");
+            case "lifeline broken" -> add(name(node) + "'s lifeline to " + name((int) detail) + " breaks");
             default -> {}
         }
     }
@@ -202,7 +190,9 @@ final class Transcript implements TraceListener {
     }
 
     private static boolean has(String text, String word) {
-        return Pattern.compile("\\b" + Pattern.quote(word) + "\\b").matcher(text).find();
+        return Pattern.compile("\\b" + Pattern.quote(word) + "\\b")
+                .matcher(text)
+                .find();
     }
 
     /** Returns the name of the process that a packet is meant for. It may have ended. */
@@ -225,11 +215,10 @@ final class Transcript implements TraceListener {
         }
         Message message = packet.message();
         List<String> rumors = packet.rumors().stream().map(this::text).toList();
-        boolean isShown =
-                showsRumors
-                        || message instanceof Message.Gossip
-                        || message instanceof Message.Announcement
-                        || message instanceof Message.Pull;
+        boolean isShown = showsRumors
+                || message instanceof Message.Gossip
+                || message instanceof Message.Announcement
+                || message instanceof Message.Pull;
         return text(message) + by + (isShown && !rumors.isEmpty() ? " " + rumors : "");
     }
 
@@ -256,10 +245,7 @@ final class Transcript implements TraceListener {
         if (rumor instanceof Rumor.StatusRumor status) {
             String by = status.reporter() == null ? "" : " by " + name(status.reporter());
             String saw = status instanceof Rumor.Suspect suspect ? ": " + suspect.evidence() : "";
-            return lower(status.status() + " " + about)
-                    + incarnation(status.incarnation())
-                    + by
-                    + lower(saw);
+            return lower(status.status() + " " + about) + incarnation(status.incarnation()) + by + lower(saw);
         }
         if (rumor instanceof Rumor.Metadata metadata) {
             return "metadata " + metadata.version() + " of " + about;

@@ -3,10 +3,6 @@ package io.gossipdiscovery.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,6 +14,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks the links of all pages, and that each code block of the README and the guides is tested,
@@ -31,8 +30,7 @@ class DocumentationTest {
             Pattern.compile("(?:]\\(|src=\"|srcset=\")(?!\\w+:)([^)\"#\\s]*)(?:#([^)\"]+))?[)\"]");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
     private static final Pattern DEPENDENCY =
-            Pattern.compile(
-                    "(<groupId>[^<]+</groupId><artifactId>[^<]+</artifactId>)(<version>[^<]+</version>)?");
+            Pattern.compile("(<groupId>[^<]+</groupId><artifactId>[^<]+</artifactId>)(<version>[^<]+</version>)?");
 
     private static List<Path> files;
 
@@ -52,20 +50,16 @@ class DocumentationTest {
     }
 
     static Stream<Path> guides() {
-        return pages().filter(
-                        it ->
-                                it.startsWith(ROOT.resolve("docs/guide"))
-                                        || it.equals(ROOT.resolve("README.md")));
+        return pages().filter(it -> it.startsWith(ROOT.resolve("docs/guide")) || it.equals(ROOT.resolve("README.md")));
     }
 
     @ParameterizedTest
     @MethodSource("pages")
     void eachLinkLeadsToAFileAndAHeading(Path page) {
-        assertThat(
-                        LINK.matcher(prose(page))
-                                .results()
-                                .filter(link -> !exists(page, link))
-                                .map(MatchResult::group))
+        assertThat(LINK.matcher(prose(page))
+                        .results()
+                        .filter(link -> !exists(page, link))
+                        .map(MatchResult::group))
                 .as("broken links in %s", page)
                 .isEmpty();
     }
@@ -80,22 +74,14 @@ class DocumentationTest {
                 case "text", "mermaid", "not run" -> {}
                 case "xml" -> assertDependenciesAreBuilt(code);
                 case "from" ->
-                        assertThat(compact(read(ROOT.resolve(marker))).contains(compact(code)))
-                                .as("%s contains this block of %s:%n%s", marker, page, code)
-                                .isTrue();
+                    assertThat(compact(read(ROOT.resolve(marker))).contains(compact(code)))
+                            .as("%s contains this block of %s:%n%s", marker, page, code)
+                            .isTrue();
                 case "test" ->
-                        Stream.of(marker.split(", "))
-                                .forEach(
-                                        test ->
-                                                assertThat(
-                                                                files.stream()
-                                                                        .filter(
-                                                                                it ->
-                                                                                        it.endsWith(
-                                                                                                test
-                                                                                                        + ".java")))
-                                                        .as("the test %s, named in %s", test, page)
-                                                        .hasSize(1));
+                    Stream.of(marker.split(", "))
+                            .forEach(test -> assertThat(files.stream().filter(it -> it.endsWith(test + ".java")))
+                                    .as("the test %s, named in %s", test, page)
+                                    .hasSize(1));
                 default -> fail("This block of %s has no marker:%n%s", page, code);
             }
         }
@@ -106,15 +92,14 @@ class DocumentationTest {
      * in the changelog.
      */
     private static void assertDependenciesAreBuilt(String xml) {
-        String poms =
-                files.stream()
-                        .filter(it -> it.endsWith("pom.xml"))
-                        .map(it -> compact(read(it)))
-                        .collect(Collectors.joining());
+        String poms = files.stream()
+                .filter(it -> it.endsWith("pom.xml"))
+                .map(it -> compact(read(it)))
+                .collect(Collectors.joining());
         String release =
-                read(ROOT.resolve("CHANGELOG.md"))
-                        .replaceFirst("(?s).*?\n## (\\d\\S+).*", "<version>$1</version>");
-        List<MatchResult> dependencies = DEPENDENCY.matcher(compact(xml)).results().toList();
+                read(ROOT.resolve("CHANGELOG.md")).replaceFirst("(?s).*?\n## (\\d\\S+).*", "<version>$1</version>");
+        List<MatchResult> dependencies =
+                DEPENDENCY.matcher(compact(xml)).results().toList();
         assertThat(dependencies).as(xml).isNotEmpty();
         for (MatchResult dependency : dependencies) {
             // Our own modules inherit their group.
@@ -128,20 +113,17 @@ class DocumentationTest {
 
     private static boolean exists(Path page, MatchResult link) {
         Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
-        return Files.exists(target)
-                && (link.group(2) == null || anchors(target).anyMatch(link.group(2)::equals));
+        return Files.exists(target) && (link.group(2) == null || anchors(target).anyMatch(link.group(2)::equals));
     }
 
     /** Returns the anchors that GitHub generates for the headings of a page. */
     private static Stream<String> anchors(Path page) {
         return HEADING.matcher(prose(page))
                 .results()
-                .map(
-                        it ->
-                                it.group(1)
-                                        .toLowerCase(Locale.ROOT)
-                                        .replaceAll("[^\\w -]", "")
-                                        .replace(' ', '-'));
+                .map(it -> it.group(1)
+                        .toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\w -]", "")
+                        .replace(' ', '-'));
     }
 
     private static String prose(Path page) {

@@ -2,8 +2,6 @@ package io.gossipdiscovery.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +9,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** Each promise in {@code docs/reference/guarantees.md} names tests as {@code Class#method}. */
 class GuaranteesTest {
@@ -35,8 +34,7 @@ class GuaranteesTest {
     }
 
     /** Whether a test method exists, and neither it nor its class is disabled. */
-    private static boolean isEnabled(List<Path> sources, String className, String method)
-            throws IOException {
+    private static boolean isEnabled(List<Path> sources, String className, String method) throws IOException {
         for (Path file : sources) {
             String source = file.endsWith(className + ".java") ? Files.readString(file) : "";
             int at = source.indexOf(" void " + method + "(");

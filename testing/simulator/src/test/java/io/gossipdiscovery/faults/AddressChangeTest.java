@@ -6,12 +6,10 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.time.Duration;
 
 /** An address stops leading to its node, or leads to another node later. */
 class AddressChangeTest {
@@ -38,8 +36,8 @@ class AddressChangeTest {
 
     @RandomSeeds(3)
     void anotherClusterAtTheAddressOfADeadNodeIsLeftAlone(long seed) {
-        SimCluster cluster =
-                Scenario.formed(SimCluster.of(4).seed(seed).scenario("an old address").seeds(0));
+        SimCluster cluster = Scenario.formed(
+                SimCluster.of(4).seed(seed).scenario("an old address").seeds(0));
         cluster.kill(3);
         cluster.runFor(Duration.ofHours(3));
 

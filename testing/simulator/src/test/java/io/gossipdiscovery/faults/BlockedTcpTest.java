@@ -10,7 +10,6 @@ import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimNode;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
 import java.time.Duration;
 import java.util.List;
 
@@ -27,9 +26,7 @@ class BlockedTcpTest {
         cluster.publish(1, "large", new byte[3000]);
 
         cluster.runUntil(() -> !problems(cluster.node(4)).isEmpty(), PROMISED);
-        assertThat(problems(cluster.node(4)))
-                .extracting(Problem::kind)
-                .containsOnly(ProblemKind.TCP_BLOCKED);
+        assertThat(problems(cluster.node(4))).extracting(Problem::kind).containsOnly(ProblemKind.TCP_BLOCKED);
         cluster.runFor(Duration.ofMinutes(5));
         assertThat(problems(cluster.node(4))).isNotEmpty();
         cluster.network().heal();
@@ -49,7 +46,8 @@ class BlockedTcpTest {
 
     @RandomSeeds(3)
     void tcpThatHasNeverWorkedIsAProblemEvenInAnIdleCluster(long seed) {
-        SimCluster cluster = SimCluster.of(5).seed(seed).scenario("no TCP").seeds(0).build();
+        SimCluster cluster =
+                SimCluster.of(5).seed(seed).scenario("no TCP").seeds(0).build();
         blockTcp(cluster);
 
         cluster.startAll();
@@ -87,7 +85,8 @@ class BlockedTcpTest {
         // The simulator blocks TCP in both directions, so only a third node tells the two apart.
         int size = 3 + Math.floorMod(seed, 6);
         int laptop = size - 1;
-        SimCluster cluster = SimCluster.of(size).seed(seed).scenario("laptop").seeds(0).build();
+        SimCluster cluster =
+                SimCluster.of(size).seed(seed).scenario("laptop").seeds(0).build();
         for (int from = 0; from < laptop; from++) {
             cluster.network().block(TransportKind.TCP, from, laptop);
         }

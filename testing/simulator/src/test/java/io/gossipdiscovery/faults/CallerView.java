@@ -4,7 +4,6 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.sim.SimCluster;
-
 import java.time.Duration;
 
 /** Watches whether callers on all other nodes would call the instances of one node. */
@@ -78,10 +77,9 @@ final class CallerView {
         Catalog catalog = cluster.node(node).catalog();
         if (catalog != catalogs[node]) {
             catalogs[node] = catalog;
-            isSelected[node] =
-                    catalog.services().stream()
-                            .flatMap(it -> Router.create().select(catalog, it).entries().stream())
-                            .anyMatch(entry -> entry.node().address().equals(address));
+            isSelected[node] = catalog.services().stream()
+                    .flatMap(it -> Router.create().select(catalog, it).entries().stream())
+                    .anyMatch(entry -> entry.node().address().equals(address));
         }
         return isSelected[node];
     }

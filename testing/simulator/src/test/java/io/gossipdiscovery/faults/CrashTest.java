@@ -7,10 +7,8 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
-import org.junit.jupiter.api.Tag;
-
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 
 /** A machine goes down. Nothing answers at its address. */
 class CrashTest {
@@ -23,17 +21,11 @@ class CrashTest {
     }
 
     private static void crashOne(int nodes, long seed, NodeConfig config) {
-        SimCluster cluster =
-                Scenario.formed(
-                        SimCluster.of(nodes)
-                                .seed(seed)
-                                .scenario("crash")
-                                .config(config)
-                                .seeds(0, 1, 2));
+        SimCluster cluster = Scenario.formed(
+                SimCluster.of(nodes).seed(seed).scenario("crash").config(config).seeds(0, 1, 2));
         cluster.crash(1);
         cluster.runUntil(
-                () -> Scenario.everyoneSees(cluster, 1, MemberStatus.DEAD),
-                Scenario.detectionBound(config, nodes));
+                () -> Scenario.everyoneSees(cluster, 1, MemberStatus.DEAD), Scenario.detectionBound(config, nodes));
         cluster.runUntil(cluster::converged, Duration.ofSeconds(2));
         assertThat(cluster.detections().detectionTimes(1)).hasSize(nodes - 1);
         assertThat(Scenario.catalogIds(cluster.node(0))).doesNotContain("stock-1");

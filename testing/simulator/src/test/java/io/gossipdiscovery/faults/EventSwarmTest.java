@@ -6,14 +6,12 @@ import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimSetup;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Publishes events in many small clusters with random faults. The simulator fails if a node gets an
@@ -25,11 +23,10 @@ class EventSwarmTest {
     @RandomSeeds(value = 300, countProperty = "sim.events")
     void aNodeThatMissesAnEventIsTold(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        SimSetup setup =
-                SimCluster.of(random.nextInt(2, 9))
-                        .seed(seed)
-                        .scenario("events and random faults")
-                        .seeds(0, 1);
+        SimSetup setup = SimCluster.of(random.nextInt(2, 9))
+                .seed(seed)
+                .scenario("events and random faults")
+                .seeds(0, 1);
         SimCluster cluster = setup.build();
         cluster.startAll();
         int seconds = random.nextInt(10, 61);
@@ -50,9 +47,8 @@ class EventSwarmTest {
     void aNodeThatWasAwayIsToldAlthoughNoWitnessIsLeft(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int away = random.nextInt(1, 7);
-        SimCluster cluster =
-                Scenario.formed(
-                        SimCluster.of(away + 1).seed(seed).scenario("no witness").seeds(0, 1));
+        SimCluster cluster = Scenario.formed(
+                SimCluster.of(away + 1).seed(seed).scenario("no witness").seeds(0, 1));
         switch (random.nextInt(5)) {
             case 0 -> cluster.pause(away);
             case 1 -> cluster.sleep(away);
@@ -60,8 +56,7 @@ class EventSwarmTest {
             case 3 -> cluster.network().mute(away);
             default -> cluster.network().isolate(away);
         }
-        cluster.runFor(
-                Duration.ofSeconds(random.nextInt(10) == 0 ? 4_000 : random.nextInt(40, 400)));
+        cluster.runFor(Duration.ofSeconds(random.nextInt(10) == 0 ? 4_000 : random.nextInt(40, 400)));
         cluster.publish(random.nextInt(away), "test", new byte[10]);
         boolean isRolling = random.nextBoolean();
         for (int node = 0; node < away; node++) {
@@ -87,9 +82,7 @@ class EventSwarmTest {
         cluster.runFor(Duration.ofSeconds(2));
 
         assertThat(cluster.silentGaps()).as("seed %d", seed).isEmpty();
-        assertThat(cluster.node(away).events().lostCount())
-                .as("seed %d", seed)
-                .isGreaterThan(earlierReports);
+        assertThat(cluster.node(away).events().lostCount()).as("seed %d", seed).isGreaterThan(earlierReports);
     }
 
     /**
@@ -102,12 +95,11 @@ class EventSwarmTest {
         int minority = random.nextInt(2, 5);
         int firstNew = 2 * minority + random.nextInt(4);
         int size = firstNew + random.nextInt(1, 8);
-        SimCluster cluster =
-                SimCluster.of(size)
-                        .seed(seed)
-                        .scenario("replaced majority")
-                        .seeds(0, firstNew)
-                        .build();
+        SimCluster cluster = SimCluster.of(size)
+                .seed(seed)
+                .scenario("replaced majority")
+                .seeds(0, firstNew)
+                .build();
         int[] old = IntStream.range(0, firstNew).toArray();
         IntStream.of(old).forEach(cluster::start);
         cluster.runUntil(() -> cluster.converged(old), Duration.ofSeconds(20));
@@ -149,29 +141,26 @@ class EventSwarmTest {
     /**
      * Publishes single events and bursts, most of them small. Some publishers then leave or ask.
      */
-    private static void publishAtRandomTimes(
-            SimCluster cluster, int seconds, SplittableRandom random) {
+    private static void publishAtRandomTimes(SimCluster cluster, int seconds, SplittableRandom random) {
         int moments = random.nextInt(1, 30);
         for (int i = 0; i < moments; i++) {
             int node = random.nextInt(cluster.size());
             int events = random.nextInt(4) == 0 ? random.nextInt(1, 100) : 1;
             int bytes = random.nextInt(8) == 0 ? random.nextInt(65_536) : random.nextInt(300);
             int next = random.nextInt(8);
-            cluster.in(
-                    Duration.ofMillis(random.nextInt(seconds * 1000)),
-                    () -> {
-                        if (!cluster.node(node).isRunning() || cluster.node(node).isLeaving()) {
-                            return;
-                        }
-                        for (int n = 0; n < events; n++) {
-                            cluster.publish(node, "test", new byte[bytes]);
-                        }
-                        if (next == 0 && node > 1) {
-                            cluster.leave(node);
-                        } else if (next == 1) {
-                            cluster.query(node, new byte[bytes], Duration.ofSeconds(20));
-                        }
-                    });
+            cluster.in(Duration.ofMillis(random.nextInt(seconds * 1000)), () -> {
+                if (!cluster.node(node).isRunning() || cluster.node(node).isLeaving()) {
+                    return;
+                }
+                for (int n = 0; n < events; n++) {
+                    cluster.publish(node, "test", new byte[bytes]);
+                }
+                if (next == 0 && node > 1) {
+                    cluster.leave(node);
+                } else if (next == 1) {
+                    cluster.query(node, new byte[bytes], Duration.ofSeconds(20));
+                }
+            });
         }
     }
 }

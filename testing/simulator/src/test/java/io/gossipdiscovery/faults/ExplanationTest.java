@@ -18,14 +18,12 @@ import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SwimProtocol;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** A node explains to people what happened to another one. This must be what really happened. */
 class ExplanationTest {
@@ -111,12 +109,10 @@ class ExplanationTest {
         SimCluster cluster = start(seed);
         cluster.network().isolate(0);
         cluster.runFor(Duration.ofMinutes(1));
-        assertThat(witness.history().activity().isolatedSince())
-                .isBetween(fault, fault.plus(MOMENT));
+        assertThat(witness.history().activity().isolatedSince()).isBetween(fault, fault.plus(MOMENT));
         assertThat(events()).singleElement().returns(Kind.ISOLATED, HistoryEntry::kind);
         cluster.network().heal();
-        cluster.runUntil(
-                () -> witness.history().activity().isolatedSince() == null, Duration.ofSeconds(20));
+        cluster.runUntil(() -> witness.history().activity().isolatedSince() == null, Duration.ofSeconds(20));
         assertThat(events()).extracting(HistoryEntry::kind).contains(Kind.RECONNECTED);
     }
 
@@ -131,13 +127,11 @@ class ExplanationTest {
     }
 
     private SimCluster start(long seed) {
-        SimCluster cluster =
-                Scenario.formed(
-                        SimCluster.of(12)
-                                .seed(seed)
-                                .scenario("explanation")
-                                .seeds(0, 1, 2)
-                                .protocol(witness));
+        SimCluster cluster = Scenario.formed(SimCluster.of(12)
+                .seed(seed)
+                .scenario("explanation")
+                .seeds(0, 1, 2)
+                .protocol(witness));
         witness.cluster = cluster;
         fault = witness.now();
         return cluster;
@@ -157,7 +151,9 @@ class ExplanationTest {
                 .singleElement()
                 .returns(Kind.DIED, HistoryEntry::kind)
                 .returns(evidence, HistoryEntry::evidence)
-                .returns(NAME, event -> event.member() == null ? "" : event.member().name());
+                .returns(
+                        NAME,
+                        event -> event.member() == null ? "" : event.member().name());
     }
 
     private Explanation explain() {
@@ -178,11 +174,7 @@ class ExplanationTest {
 
         @Override
         public SwimProtocol create(
-                NodeId self,
-                NodeConfig config,
-                RandomGenerator random,
-                Outbox outbox,
-                MemberListener listener) {
+                NodeId self, NodeConfig config, RandomGenerator random, Outbox outbox, MemberListener listener) {
             if (!self.address().equals(SimAddresses.of(0))) {
                 return new SwimProtocol(self, config, random, outbox, listener);
             }

@@ -12,9 +12,6 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimNode;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
-import org.junit.jupiter.api.Tag;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -23,6 +20,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** Three nodes register, change, release and deregister the same instances while faults happen. */
 @Tag("slow")
@@ -44,12 +42,11 @@ class ExternalSwarmTest {
     @RandomSeeds(value = 4, countProperty = "sim.external")
     void afterRandomFaultsAllCatalogsAreEqualAndTheLastChangeWins(long seed) {
         random = new SplittableRandom(seed);
-        cluster =
-                SimCluster.of(random.nextInt(4, 10))
-                        .seed(seed)
-                        .scenario("external instances")
-                        .seeds(0, 1)
-                        .build();
+        cluster = SimCluster.of(random.nextInt(4, 10))
+                .seed(seed)
+                .scenario("external instances")
+                .seeds(0, 1)
+                .build();
         cluster.startAll();
         step();
         RandomFaults faults = new RandomFaults(cluster, seed);
@@ -65,8 +62,7 @@ class ExternalSwarmTest {
         running().forEach(node -> assertThat(gossiped(node)).isEqualTo(gossiped(cluster.node(0))));
         // Each node decides for itself who is flapping, so the states may differ for a minute.
         cluster.runFor(Duration.ofMinutes(1));
-        running()
-                .forEach(node -> assertThat(announced(node)).isEqualTo(announced(cluster.node(0))));
+        running().forEach(node -> assertThat(announced(node)).isEqualTo(announced(cluster.node(0))));
 
         List<Instance> expected = new ArrayList<>();
         for (int key = 0; key < KEYS; key++) {
@@ -74,20 +70,14 @@ class ExternalSwarmTest {
             Instance last = instance(key).withVersion("last");
             if (random.nextBoolean()) {
                 expected.add(last);
-                change(
-                        node,
-                        (it, catalog) ->
-                                it.register(last, ExternalState.ELSEWHERE, catalog, node.id()));
+                change(node, (it, catalog) -> it.register(last, ExternalState.ELSEWHERE, catalog, node.id()));
             } else {
                 change(node, (it, catalog) -> it.deregister(last.key(), catalog, node.id(), now()));
             }
         }
-        cluster.runFor(
-                LocalExternalInstances.TOMBSTONE_TIME.plusSeconds(5)); // the deregistrations end
+        cluster.runFor(LocalExternalInstances.TOMBSTONE_TIME.plusSeconds(5)); // the deregistrations end
         for (SimNode node : running()) {
-            assertThat(external(node))
-                    .extracting(CatalogEntry::instance)
-                    .containsExactlyInAnyOrderElementsOf(expected);
+            assertThat(external(node)).extracting(CatalogEntry::instance).containsExactlyInAnyOrderElementsOf(expected);
         }
     }
 
@@ -98,8 +88,7 @@ class ExternalSwarmTest {
         for (SimNode node : running()) {
             change(node, (it, catalog) -> it.dropOutdated(catalog, node.id()) | it.expire(now()));
             if (isChanging && node.index() < REGISTRARS && random.nextInt(3) == 0) {
-                IntStream.range(0, random.nextInt(20) == 0 ? 60 : 1)
-                        .forEach(i -> changeAtRandom(node));
+                IntStream.range(0, random.nextInt(20) == 0 ? 60 : 1).forEach(i -> changeAtRandom(node));
             }
         }
         cluster.in(Duration.ofMillis(200), this::step);
@@ -111,20 +100,14 @@ class ExternalSwarmTest {
         ExternalState state = random.nextBoolean() ? ExternalState.BESIDE : ExternalState.ELSEWHERE;
         switch (random.nextInt(8)) {
             case 0 -> change(node, (it, catalog) -> it.release(instance.key()));
-            case 1 ->
-                    change(
-                            node,
-                            (it, catalog) ->
-                                    it.deregister(instance.key(), catalog, node.id(), now()));
-            default ->
-                    change(node, (it, catalog) -> it.register(instance, state, catalog, node.id()));
+            case 1 -> change(node, (it, catalog) -> it.deregister(instance.key(), catalog, node.id(), now()));
+            default -> change(node, (it, catalog) -> it.register(instance, state, catalog, node.id()));
         }
     }
 
     private void change(SimNode node, BiPredicate<LocalExternalInstances, CatalogSnapshot> change) {
         LocalExternalInstances own =
-                registered.computeIfAbsent(
-                        node.events(), any -> new LocalExternalInstances(RecordCodec::size));
+                registered.computeIfAbsent(node.events(), any -> new LocalExternalInstances(RecordCodec::size));
         if (change.test(own, (CatalogSnapshot) node.catalog())) {
             cluster.setExternal(node.index(), List.copyOf(own.records()));
         }

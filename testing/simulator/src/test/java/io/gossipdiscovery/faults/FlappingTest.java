@@ -7,12 +7,10 @@ import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
-import org.junit.jupiter.api.Tag;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** A node comes and goes again and again. */
 @Tag("slow")
@@ -192,14 +190,9 @@ class FlappingTest {
     private static long avoidedBy(SimCluster cluster) {
         long avoided = 0;
         for (int i = 0; i < cluster.size(); i++) {
-            avoided +=
-                    cluster.node(i).members().stream()
-                            .filter(
-                                    member ->
-                                            !member.status().isLive()
-                                                    || member.isUnresponsive()
-                                                    || member.isFlapping())
-                            .count();
+            avoided += cluster.node(i).members().stream()
+                    .filter(member -> !member.status().isLive() || member.isUnresponsive() || member.isFlapping())
+                    .count();
         }
         return avoided;
     }

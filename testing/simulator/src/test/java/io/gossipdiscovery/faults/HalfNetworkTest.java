@@ -2,7 +2,6 @@ package io.gossipdiscovery.faults;
 
 import static io.gossipdiscovery.internal.swim.message.TransportKind.TCP;
 import static io.gossipdiscovery.internal.swim.message.TransportKind.UDP;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.diagnostics.Problem;
@@ -14,14 +13,12 @@ import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimNode;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
-import org.junit.jupiter.api.Tag;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** Firewalls let only one of UDP and TCP pass. {@link BlockedTcpTest} has more cases for TCP. */
 class HalfNetworkTest {
@@ -31,7 +28,8 @@ class HalfNetworkTest {
 
     @RandomSeeds(10)
     void withoutUdpChangesReachSixNodesWithinTenSeconds(long seed) {
-        SimCluster cluster = SimCluster.of(6).seed(seed).scenario("no UDP").seeds(0).build();
+        SimCluster cluster =
+                SimCluster.of(6).seed(seed).scenario("no UDP").seeds(0).build();
         block(cluster, UDP, (from, to) -> true);
         cluster.startAll();
         cluster.runUntil(cluster::converged, REPORT);
@@ -52,9 +50,7 @@ class HalfNetworkTest {
 
         cluster.runUntil(() -> !problems(cluster.node(4)).isEmpty(), REPORT);
         cluster.runFor(Duration.ofMinutes(5));
-        assertThat(problems(cluster.node(4)))
-                .extracting(Problem::kind)
-                .containsOnly(ProblemKind.UDP_BLOCKED);
+        assertThat(problems(cluster.node(4))).extracting(Problem::kind).containsOnly(ProblemKind.UDP_BLOCKED);
 
         cluster.network().heal();
         cluster.runUntil(() -> !hasProblem(cluster), Duration.ofSeconds(5));
@@ -68,12 +64,16 @@ class HalfNetworkTest {
         cluster.runUntil(() -> !problems(cluster.node(0)).isEmpty(), REPORT);
 
         assertThat(problems(cluster.node(0)).get(0).summary())
-                .contains("UDP", "" + cluster.node(3).address(), "" + cluster.node(5).address());
+                .contains(
+                        "UDP",
+                        "" + cluster.node(3).address(),
+                        "" + cluster.node(5).address());
     }
 
     @RandomSeeds(5)
     void twoMachinesWithASeedEachFormOneClusterWithoutUdp(long seed) {
-        SimCluster cluster = SimCluster.of(6).seed(seed).scenario("two hosts").seeds(0, 3).build();
+        SimCluster cluster =
+                SimCluster.of(6).seed(seed).scenario("two hosts").seeds(0, 3).build();
         block(cluster, UDP, (from, to) -> from / 3 != to / 3);
         cluster.startAll();
 
@@ -100,8 +100,7 @@ class HalfNetworkTest {
 
         for (int second = 0; second < 600; second++) {
             cluster.runFor(Duration.ofSeconds(1));
-            assertThat(problems(cluster.node(0)))
-                    .noneMatch(it -> it.kind() == ProblemKind.UDP_BLOCKED);
+            assertThat(problems(cluster.node(0))).noneMatch(it -> it.kind() == ProblemKind.UDP_BLOCKED);
         }
     }
 
@@ -111,12 +110,11 @@ class HalfNetworkTest {
     void viewsConvergeOrAProblemIsReported(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int size = random.nextInt(2, 13);
-        SimCluster cluster =
-                SimCluster.of(size)
-                        .seed(seed)
-                        .scenario("half a network")
-                        .seeds(0, size - 1)
-                        .build();
+        SimCluster cluster = SimCluster.of(size)
+                .seed(seed)
+                .scenario("half a network")
+                .seeds(0, size - 1)
+                .build();
         boolean isFromTheStart = random.nextBoolean();
         if (!isFromTheStart) {
             cluster.startAll();
@@ -134,8 +132,7 @@ class HalfNetworkTest {
                 case 1 -> cluster.setInstances(node, Scenario.manyInstances());
                 default -> cluster.setInstances(node, List.of(Scenario.instance("i" + change)));
             }
-            cluster.runUntil(
-                    () -> cluster.converged() || hasProblem(cluster), Duration.ofSeconds(60));
+            cluster.runUntil(() -> cluster.converged() || hasProblem(cluster), Duration.ofSeconds(60));
             cluster.runFor(Duration.ofMillis(random.nextInt(20_000)));
         }
 
@@ -166,8 +163,7 @@ class HalfNetworkTest {
         }
     }
 
-    private static void block(
-            SimCluster cluster, TransportKind transport, BiPredicate<Integer, Integer> isBlocked) {
+    private static void block(SimCluster cluster, TransportKind transport, BiPredicate<Integer, Integer> isBlocked) {
         for (int from = 0; from < cluster.size(); from++) {
             for (int to = 0; to < cluster.size(); to++) {
                 if (isBlocked.test(from, to)) {

@@ -2,7 +2,6 @@ package io.gossipdiscovery.faults;
 
 import static io.gossipdiscovery.internal.config.Setting.FROZEN_TIMEOUT;
 import static io.gossipdiscovery.internal.config.Setting.LIFELINES;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -12,10 +11,8 @@ import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
-import org.junit.jupiter.api.Tag;
-
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 
 /** A process ends, but its machine runs on: it refuses connections and closes lifelines. */
 @Tag("slow")
@@ -67,13 +64,11 @@ class KillTest {
     void withoutLifelinesAFrozenProcessThatIsKilledIsNoticedAfterTheFrozenTimeout(long seed) {
         NodeConfig lan = NodeConfig.lan();
         NodeConfig config = lan.with(LIFELINES, 0);
-        SimCluster cluster =
-                Scenario.formed(
-                        SimCluster.of(30)
-                                .seed(seed)
-                                .scenario("frozen, then killed, no lifelines")
-                                .config(config)
-                                .seeds(0, 1, 2));
+        SimCluster cluster = Scenario.formed(SimCluster.of(30)
+                .seed(seed)
+                .scenario("frozen, then killed, no lifelines")
+                .config(config)
+                .seeds(0, 1, 2));
         cluster.pause(KILLED);
         cluster.runFor(Duration.ofSeconds(10));
         Scenario.assertNoDeaths(cluster);

@@ -4,7 +4,6 @@ import static io.gossipdiscovery.internal.config.Setting.FLAP_LIMIT;
 import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MAXIMUM_FACTOR;
 import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
 import static io.gossipdiscovery.scenarios.Scenario.range;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -14,14 +13,12 @@ import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Packets are lost, damaged, or do not pass some links. */
 @Tag("slow")
@@ -55,8 +52,7 @@ class NetworkFaultTest {
         SimCluster cluster = Scenario.formed(30, seed, "crash and loss");
         cluster.network().setQuality(LinkQuality.calm().withLoss(0.2));
         cluster.crash(1);
-        cluster.runUntil(
-                () -> Scenario.everyoneSees(cluster, 1, MemberStatus.DEAD), Duration.ofSeconds(30));
+        cluster.runUntil(() -> Scenario.everyoneSees(cluster, 1, MemberStatus.DEAD), Duration.ofSeconds(30));
         Scenario.assertNoFalseDeaths(cluster);
     }
 
@@ -91,12 +87,10 @@ class NetworkFaultTest {
     @ParameterizedTest
     @ValueSource(ints = {68, 130, 1_440})
     void aLongPartitionHealsWithoutSeedsAfterADeathOnEachSide(int minutes) {
-        SimCluster cluster =
-                Scenario.formed(
-                        SimCluster.of(7)
-                                .seed(minutes)
-                                .scenario("long partition, no seeds")
-                                .seeds(0));
+        SimCluster cluster = Scenario.formed(SimCluster.of(7)
+                .seed(minutes)
+                .scenario("long partition, no seeds")
+                .seeds(0));
         cluster.leave(0);
         cluster.runFor(MINUTE);
         cluster.network().isolate(range(4, 7));
@@ -171,8 +165,7 @@ class NetworkFaultTest {
         SimCluster cluster = Scenario.formed(30, seed, "cut off");
         cluster.network().isolate(4);
         cluster.runFor(MINUTE);
-        assertThat(cluster.detections().all())
-                .noneMatch(d -> d.node() == 4 && d.status() == MemberStatus.DEAD);
+        assertThat(cluster.detections().all()).noneMatch(d -> d.node() == 4 && d.status() == MemberStatus.DEAD);
     }
 
     /** The node must notice that it is cut off before the shortest suspicion ends. */
@@ -197,13 +190,15 @@ class NetworkFaultTest {
     }
 
     private static SimCluster fourNodes(long seed) {
-        NodeConfig config =
-                NodeConfig.local()
-                        .with(SUSPICION_MINIMUM, Duration.ofMillis(500))
-                        .with(SUSPICION_MAXIMUM_FACTOR, 2)
-                        .with(FLAP_LIMIT, 0);
-        SimCluster cluster =
-                SimCluster.of(4).seed(seed).scenario("small cluster").config(config).build();
+        NodeConfig config = NodeConfig.local()
+                .with(SUSPICION_MINIMUM, Duration.ofMillis(500))
+                .with(SUSPICION_MAXIMUM_FACTOR, 2)
+                .with(FLAP_LIMIT, 0);
+        SimCluster cluster = SimCluster.of(4)
+                .seed(seed)
+                .scenario("small cluster")
+                .config(config)
+                .build();
         cluster.startAll();
         cluster.runUntil(cluster::converged, Duration.ofSeconds(20));
         return cluster;
@@ -211,8 +206,7 @@ class NetworkFaultTest {
 
     private static void assertLastNodeDeclaresNobodyDead(SimCluster cluster) {
         cluster.runFor(MINUTE);
-        assertThat(cluster.detections().all())
-                .noneMatch(d -> d.node() == 3 && d.status() == MemberStatus.DEAD);
+        assertThat(cluster.detections().all()).noneMatch(d -> d.node() == 3 && d.status() == MemberStatus.DEAD);
     }
 
     @RandomSeeds(3)

@@ -10,13 +10,11 @@ import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
-
-import org.junit.jupiter.api.Tag;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** Nodes with limited CPU time, which keep their catalogs and check ports as real ones do. */
 @Tag("slow")
@@ -75,13 +73,9 @@ class OverloadTest {
         // The nodes run for 10 ms at a time, as with a low CPU limit.
         SplittableRandom random = new SplittableRandom(seed);
         for (int millis = 0; millis < 60_000; millis += 10) {
-            cluster.in(
-                    Duration.ofMillis(millis),
-                    () -> IntStream.range(0, 20).forEach(cluster::pause));
+            cluster.in(Duration.ofMillis(millis), () -> IntStream.range(0, 20).forEach(cluster::pause));
             millis += random.nextInt(100, 240);
-            cluster.in(
-                    Duration.ofMillis(millis),
-                    () -> IntStream.range(0, 20).forEach(cluster::resume));
+            cluster.in(Duration.ofMillis(millis), () -> IntStream.range(0, 20).forEach(cluster::resume));
         }
         assertThat(packetsInAMinute(cluster)).isLessThan(usual / 2);
 
@@ -97,33 +91,29 @@ class OverloadTest {
     }
 
     private static SimCluster formed(int size, long seed, String scenario) {
-        SimCluster cluster =
-                Scenario.formed(
-                        SimCluster.of(size)
-                                .seed(seed)
-                                .scenario(scenario)
-                                .seeds(0, 1, 2)
-                                .instances(OverloadTest::instancesOf)
-                                .liveCatalogs());
+        SimCluster cluster = Scenario.formed(SimCluster.of(size)
+                .seed(seed)
+                .scenario(scenario)
+                .seeds(0, 1, 2)
+                .instances(OverloadTest::instancesOf)
+                .liveCatalogs());
         cluster.runFor(Duration.ofSeconds(15)); // opens the lifelines
         return cluster;
     }
 
     private static List<Instance> instancesOf(int node) {
-        return List.of(
-                Instance.of(
-                        "service-" + node % 100, "id-" + node, SimAddresses.of(node).host(), 8080));
+        return List.of(Instance.of(
+                "service-" + node % 100, "id-" + node, SimAddresses.of(node).host(), 8080));
     }
 
     /** Returns whether the first nodes have each other's instances as up, and no others. */
     private static boolean listsExactly(SimCluster cluster, int nodes) {
         for (int node = 0; node < nodes; node++) {
             Catalog catalog = cluster.node(node).catalog();
-            List<InstanceState> states =
-                    catalog.services().stream()
-                            .flatMap(it -> catalog.all(it).stream())
-                            .map(it -> it.state())
-                            .toList();
+            List<InstanceState> states = catalog.services().stream()
+                    .flatMap(it -> catalog.all(it).stream())
+                    .map(it -> it.state())
+                    .toList();
             if (states.size() != nodes || !states.stream().allMatch(InstanceState.UP::equals)) {
                 return false;
             }

@@ -7,7 +7,6 @@ import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
 import java.time.Duration;
 
 /** A process does not run for a while. Its machine still accepts connections. */
@@ -75,8 +74,7 @@ class PauseTest {
         stutter(cluster, 5, Duration.ofMillis(900), 60);
         cluster.runFor(Duration.ofSeconds(60));
         cluster.runUntil(cluster::converged, Duration.ofSeconds(10));
-        assertThat(cluster.detections().all())
-                .noneMatch(d -> d.node() == 5 && d.status() == MemberStatus.DEAD);
+        assertThat(cluster.detections().all()).noneMatch(d -> d.node() == 5 && d.status() == MemberStatus.DEAD);
         Scenario.assertNoFalseDeaths(cluster);
     }
 

@@ -5,7 +5,6 @@ import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimNode;
 import io.gossipdiscovery.sim.network.LinkQuality;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,12 +52,7 @@ public final class RandomFaults {
         kinds.add(this::register);
         SplittableRandom more = new SplittableRandom(seed ^ 0x51ee9);
         for (Runnable kind :
-                List.<Runnable>of(
-                        this::sleep,
-                        this::moveWallClock,
-                        this::nat,
-                        this::overload,
-                        this::loseMany)) {
+                List.<Runnable>of(this::sleep, this::moveWallClock, this::nat, this::overload, this::loseMany)) {
             if (more.nextInt(4) == 0) {
                 kinds.add(kind);
             }
@@ -109,13 +103,11 @@ public final class RandomFaults {
         int node = any();
         if (cluster.node(node).isAlive()) {
             cluster.kill(node);
-            cluster.in(
-                    Duration.ofMillis(random.nextInt(1, 10_000)),
-                    () -> {
-                        if (!isStopped && !cluster.node(node).isAlive()) {
-                            cluster.start(node);
-                        }
-                    });
+            cluster.in(Duration.ofMillis(random.nextInt(1, 10_000)), () -> {
+                if (!isStopped && !cluster.node(node).isAlive()) {
+                    cluster.start(node);
+                }
+            });
         }
     }
 
@@ -213,15 +205,13 @@ public final class RandomFaults {
         }
         long generation = cluster.node(node).id().generation();
         how.accept(node);
-        cluster.in(
-                Duration.ofMillis(millis),
-                () -> {
-                    SimNode paused = cluster.node(node);
-                    boolean isSame = paused.id().generation() == generation;
-                    if (isSame && paused.isAlive() && !paused.isRunning()) {
-                        cluster.resume(node);
-                    }
-                });
+        cluster.in(Duration.ofMillis(millis), () -> {
+            SimNode paused = cluster.node(node);
+            boolean isSame = paused.id().generation() == generation;
+            if (isSame && paused.isAlive() && !paused.isRunning()) {
+                cluster.resume(node);
+            }
+        });
     }
 
     private void register() {
@@ -250,20 +240,20 @@ public final class RandomFaults {
     private void worsenLinks() {
         Duration maximum = Duration.ofMillis(random.nextInt(1, 50));
         cluster.network()
-                .setQuality(
-                        LinkQuality.calm()
-                                .withDelay(Duration.ofMillis(1), maximum)
-                                .withLoss(random.nextDouble(0.25))
-                                .withDuplication(random.nextDouble(0.3))
-                                .withCorruption(random.nextDouble(0.05))
-                                .withStragglers(random.nextDouble(0.1)));
+                .setQuality(LinkQuality.calm()
+                        .withDelay(Duration.ofMillis(1), maximum)
+                        .withLoss(random.nextDouble(0.25))
+                        .withDuplication(random.nextDouble(0.3))
+                        .withCorruption(random.nextDouble(0.05))
+                        .withStragglers(random.nextDouble(0.1)));
     }
 
     private void partition() {
         cluster.network().heal();
         if (random.nextBoolean()) {
             int size = cluster.size();
-            cluster.network().isolate(random.ints(0, size).limit(size / 2).distinct().toArray());
+            cluster.network()
+                    .isolate(random.ints(0, size).limit(size / 2).distinct().toArray());
         }
     }
 

@@ -6,7 +6,6 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
 import java.time.Duration;
 import java.util.List;
 

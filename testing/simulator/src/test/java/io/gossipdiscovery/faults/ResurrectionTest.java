@@ -10,7 +10,6 @@ import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimNode;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -27,13 +26,12 @@ class ResurrectionTest {
     void forgottenMembersDoNotComeBack(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int nodes = random.nextInt(3, 7);
-        SimCluster cluster =
-                SimCluster.of(nodes)
-                        .seed(seed)
-                        .scenario("forgotten members")
-                        .config(config())
-                        .seeds(0, 1)
-                        .build();
+        SimCluster cluster = SimCluster.of(nodes)
+                .seed(seed)
+                .scenario("forgotten members")
+                .config(config())
+                .seeds(0, 1)
+                .build();
         cluster.startAll();
         for (int i = 0; i < 8; i++) {
             cluster.runFor(Duration.ofMillis(random.nextInt(100, 25_000)));

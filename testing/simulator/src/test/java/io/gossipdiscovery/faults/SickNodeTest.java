@@ -9,13 +9,11 @@ import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.sim.trace.TraceListener;
-
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 
 /** Nodes that lose what they receive suspect healthy nodes. Callers must go on using these. */
 @Tag("slow")
@@ -63,29 +61,23 @@ class SickNodeTest {
     }
 
     private SimCluster cluster(long seed) {
-        TraceListener listener =
-                new TraceListener() {
-                    @Override
-                    public void memberChanged(
-                            int node, @Nullable Member before, @Nullable Member after) {
-                        if (node < firstSick
-                                && isCalled(before)
-                                && !isCalled(after)
-                                && SimAddresses.node(before.id().address(), NODES) < firstSick) {
-                            avoided.add(node + " avoids " + after);
-                        }
-                    }
-                };
-        SimCluster cluster =
-                Scenario.formed(SimCluster.of(NODES).seed(seed).traceListener(listener));
+        TraceListener listener = new TraceListener() {
+            @Override
+            public void memberChanged(int node, @Nullable Member before, @Nullable Member after) {
+                if (node < firstSick
+                        && isCalled(before)
+                        && !isCalled(after)
+                        && SimAddresses.node(before.id().address(), NODES) < firstSick) {
+                    avoided.add(node + " avoids " + after);
+                }
+            }
+        };
+        SimCluster cluster = Scenario.formed(SimCluster.of(NODES).seed(seed).traceListener(listener));
         avoided.clear();
         return cluster;
     }
 
     private static boolean isCalled(@Nullable Member member) {
-        return member != null
-                && member.status().isLive()
-                && !member.isUnresponsive()
-                && !member.isFlapping();
+        return member != null && member.status().isLive() && !member.isUnresponsive() && !member.isFlapping();
     }
 }

@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
+import java.time.Duration;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.time.Duration;
-import java.util.stream.IntStream;
 
 /** A machine sleeps, so that its monotonic clock stops. Or only its wall clock is set. */
 class SleepTest {
@@ -27,8 +25,7 @@ class SleepTest {
 
         cluster.resume(4);
 
-        cluster.runUntil(
-                () -> cluster.node(4).events().receivedCount() == 1, Duration.ofSeconds(10));
+        cluster.runUntil(() -> cluster.node(4).events().receivedCount() == 1, Duration.ofSeconds(10));
     }
 
     /** The invariants fail if a node learns of a member that ended long ago. */
@@ -75,7 +72,8 @@ class SleepTest {
 
     @Test
     void aShortSleepRightAfterTheStartHidesNoEvent() {
-        SimCluster cluster = SimCluster.of(2).seed(1).scenario("short sleep").seeds(0).build();
+        SimCluster cluster =
+                SimCluster.of(2).seed(1).scenario("short sleep").seeds(0).build();
         cluster.startAll();
         cluster.sleep(1);
         cluster.runFor(Duration.ofMillis(20));
@@ -84,7 +82,6 @@ class SleepTest {
 
         cluster.resume(1);
 
-        cluster.runUntil(
-                () -> cluster.node(1).events().receivedCount() == 1, Duration.ofSeconds(10));
+        cluster.runUntil(() -> cluster.node(1).events().receivedCount() == 1, Duration.ofSeconds(10));
     }
 }

@@ -4,11 +4,9 @@ import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimSetup;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
-import org.junit.jupiter.api.Tag;
-
 import java.time.Duration;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Runs many small clusters with random faults. Each run uses other kinds of faults. Every other one
@@ -20,12 +18,11 @@ class SwarmTest {
     @RandomSeeds(value = 500, countProperty = "sim.swarm")
     void afterRandomFaultsAllNodesAgree(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        SimSetup setup =
-                SimCluster.of(random.nextInt(3, 17))
-                        .seed(seed)
-                        .scenario("random faults")
-                        .seeds(0, 1)
-                        .liveCatalogs();
+        SimSetup setup = SimCluster.of(random.nextInt(3, 17))
+                .seed(seed)
+                .scenario("random faults")
+                .seeds(0, 1)
+                .liveCatalogs();
         SimCluster cluster = (seed % 2 == 0 ? setup.encrypted() : setup).build();
         cluster.startAll();
         RandomFaults faults = new RandomFaults(cluster, seed);

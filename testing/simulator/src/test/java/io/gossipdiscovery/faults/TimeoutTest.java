@@ -7,11 +7,9 @@ import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
-import org.junit.jupiter.api.Tag;
-
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 
 /** Timeouts follow the measured round trips, and nothing else that happens in the cluster. */
 @Tag("slow")
@@ -76,7 +74,8 @@ class TimeoutTest {
 
     @RandomSeeds(1)
     void aLargeClusterThatStartsSlowlySuspectsNobody(long seed) {
-        SimCluster cluster = SimCluster.of(250).seed(seed).quality(delay(1, 300)).build();
+        SimCluster cluster =
+                SimCluster.of(250).seed(seed).quality(delay(1, 300)).build();
         cluster.startAll();
         cluster.runUntil(cluster::converged, Duration.ofSeconds(30));
         cluster.runFor(Duration.ofSeconds(10));
@@ -157,7 +156,6 @@ class TimeoutTest {
     }
 
     private static LinkQuality delay(int minMillis, int maxMillis) {
-        return LinkQuality.calm()
-                .withDelay(Duration.ofMillis(minMillis), Duration.ofMillis(maxMillis));
+        return LinkQuality.calm().withDelay(Duration.ofMillis(minMillis), Duration.ofMillis(maxMillis));
     }
 }

@@ -8,13 +8,11 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
-import org.junit.jupiter.api.Tag;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** Which instances a caller uses after failures. Nodes 0 to 2 only call, the others run stock. */
 class WhoIsCalledTest {
@@ -68,18 +66,17 @@ class WhoIsCalledTest {
     @Tag("slow")
     void aCallerWhoseGossipPortIsFilteredKeepsAllInstances(long seed) {
         for (int size : List.of(2, 3, 4, 30)) {
-            SimCluster cluster =
-                    Scenario.formed(
-                            SimCluster.of(size)
-                                    .seed(seed)
-                                    .scenario("gossip port filtered")
-                                    .instances(
-                                            node -> node == 0 ? List.of() : List.of(stock(node))));
+            SimCluster cluster = Scenario.formed(SimCluster.of(size)
+                    .seed(seed)
+                    .scenario("gossip port filtered")
+                    .instances(node -> node == 0 ? List.of() : List.of(stock(node))));
             cluster.network().filterPort(0);
 
             for (int second = 0; second < 300; second++) {
                 cluster.runFor(Duration.ofSeconds(1));
-                assertThat(called(cluster)).as("%d nodes, after %d s", size, second).isNotEmpty();
+                assertThat(called(cluster))
+                        .as("%d nodes, after %d s", size, second)
+                        .isNotEmpty();
             }
             assertThat(called(cluster)).hasSize(size - 1);
 
@@ -123,14 +120,11 @@ class WhoIsCalledTest {
     }
 
     private static SimCluster cluster(int instances, long seed, String scenario) {
-        SimCluster cluster =
-                Scenario.formed(
-                        SimCluster.of(CALLERS + instances)
-                                .seed(seed)
-                                .scenario(scenario)
-                                .seeds(0, 1, 2)
-                                .instances(
-                                        node -> node < CALLERS ? List.of() : List.of(stock(node))));
+        SimCluster cluster = Scenario.formed(SimCluster.of(CALLERS + instances)
+                .seed(seed)
+                .scenario(scenario)
+                .seeds(0, 1, 2)
+                .instances(node -> node < CALLERS ? List.of() : List.of(stock(node))));
         assertThat(called(cluster)).hasSize(instances);
         return cluster;
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.internal.swim.message.Rumor;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,19 +25,16 @@ class EveryOrderTest {
     @EnumSource
     void inEveryOrderAllNodesAgreeInTheEnd(OrderScenario scenario) {
         Explorer explorer = new Explorer(scenario, DEPTH, MAX_LOST).explore();
-        System.out.printf(
-                "%s: %d orders, %d states%n",
-                scenario, explorer.orderCount(), explorer.stateCount());
+        System.out.printf("%s: %d orders, %d states%n", scenario, explorer.orderCount(), explorer.stateCount());
         assertThat(explorer.orderCount()).isPositive();
     }
 
     @Test
     void anOrderThatFailsIsNamed() {
-        Explorer.Scenario forgedLeave =
-                nodes -> {
-                    nodes.form(3);
-                    nodes.forge(1, 0, new Rumor.Left(ThreeNodes.firstId(2), 1, 0));
-                };
+        Explorer.Scenario forgedLeave = nodes -> {
+            nodes.form(3);
+            nodes.forge(1, 0, new Rumor.Left(ThreeNodes.firstId(2), 1, 0));
+        };
         assertThatThrownBy(new Explorer(forgedLeave, 2, 0)::explore)
                 .isInstanceOf(AssertionError.class)
                 .hasMessageStartingWith("[")

@@ -18,9 +18,6 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.sim.history.Views;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One of the three nodes. Checks each change of what it knows. Equal inputs lead to equal states,
@@ -84,7 +82,8 @@ final class ExploredNode implements Outbox, MemberListener {
     }
 
     /** Returns what this node knows about another one, or null. */
-    @Nullable Member known(int other) {
+    @Nullable
+    Member known(int other) {
         return known.get(address(other));
     }
 

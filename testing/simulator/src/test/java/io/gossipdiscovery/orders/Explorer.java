@@ -2,9 +2,6 @@ package io.gossipdiscovery.orders;
 
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tries every order of events in a scenario with three nodes. At each point, any packet may arrive
@@ -148,14 +146,10 @@ final class Explorer {
         private List<Choice> options() {
             List<Choice> options = new ArrayList<>();
             List<PendingPacket> packets = nodes.packets();
-            packets.stream()
-                    .filter(this::mayArrive)
-                    .forEach(packet -> options.add(new Choice(packet, false)));
+            packets.stream().filter(this::mayArrive).forEach(packet -> options.add(new Choice(packet, false)));
             options.add(Choice.STEP);
             if (nodes.lost() < maxLost) {
-                packets.stream()
-                        .filter(this::mayGetLost)
-                        .forEach(packet -> options.add(new Choice(packet, true)));
+                packets.stream().filter(this::mayGetLost).forEach(packet -> options.add(new Choice(packet, true)));
             }
             return options;
         }
@@ -165,13 +159,12 @@ final class Explorer {
          * of the two orders is tried.
          */
         private boolean mayArrive(PendingPacket packet) {
-            boolean isSwapped =
-                    last.packet != null
-                            && !last.isLoss
-                            && last.packet.transport == TransportKind.UDP
-                            && packet.transport == TransportKind.UDP
-                            && packet.to < last.packet.to
-                            && packet.sentAfterChoices < nodes.choices();
+            boolean isSwapped = last.packet != null
+                    && !last.isLoss
+                    && last.packet.transport == TransportKind.UDP
+                    && packet.transport == TransportKind.UDP
+                    && packet.to < last.packet.to
+                    && packet.sentAfterChoices < nodes.choices();
             return !isSwapped;
         }
 

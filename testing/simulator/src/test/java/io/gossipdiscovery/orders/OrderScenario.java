@@ -2,7 +2,6 @@ package io.gossipdiscovery.orders;
 
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
-
 import java.util.List;
 
 /** What happens to three nodes, while their packets arrive in every possible order. */

@@ -2,7 +2,6 @@ package io.gossipdiscovery.orders;
 
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
-
 import java.nio.ByteBuffer;
 
 /** A packet on its way. It may arrive at any later moment, in any order, or never. */

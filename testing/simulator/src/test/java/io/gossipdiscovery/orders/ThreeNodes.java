@@ -14,12 +14,10 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Three nodes and the packets between them. Nothing happens by itself: the {@link Explorer} decides
@@ -202,11 +200,10 @@ final class ThreeNodes {
         for (ExploredNode node : nodes) {
             for (int i = 0; i < SIZE && node.isMember(); i++) {
                 Member known = node.known(i);
-                boolean isCorrect =
-                        nodes[i].isMember()
-                                ? nodes[i].self().equals(known)
-                                        && node.swim().viewHash() == nodes[i].swim().viewHash()
-                                : known == null || !known.status().isLive();
+                boolean isCorrect = nodes[i].isMember()
+                        ? nodes[i].self().equals(known)
+                                && node.swim().viewHash() == nodes[i].swim().viewHash()
+                        : known == null || !known.status().isLive();
                 if (!isCorrect) {
                     return false;
                 }

@@ -8,11 +8,9 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimSetup;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
-import org.junit.jupiter.api.Tag;
-
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** There is more news than nodes may send at once. */
 @Tag("slow")
@@ -47,8 +45,7 @@ class ByteLimitTest {
     /** Returns the highest number of bytes that a node sent in a second. */
     private static long crashDuringChanges(int bytesPerSecond, long seed) {
         int crashing = 99;
-        SimCluster cluster =
-                Scenario.formed(setup(100, bytesPerSecond, seed, "crash during changes"));
+        SimCluster cluster = Scenario.formed(setup(100, bytesPerSecond, seed, "crash during changes"));
         for (int i = 0; i < 200; i++) {
             String suffix = "-" + i;
             cluster.in(Duration.ofMillis(100L * i), () -> changeThirty(cluster, suffix));

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.scenarios;
 
 import static io.gossipdiscovery.internal.config.Setting.DISSEMINATION_MODE;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.config.DisseminationMode;
@@ -10,11 +9,9 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
-import org.junit.jupiter.api.Tag;
-
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** Push, pull and push-pull. */
 @Tag("slow")
@@ -28,9 +25,7 @@ class DisseminationModeTest {
             Duration limit = Duration.ofMillis(mode == DisseminationMode.PULL ? 15_000 : 500);
             changeInstances(cluster, limit);
             cluster.crash(7);
-            cluster.runUntil(
-                    () -> Scenario.everyoneSees(cluster, 7, MemberStatus.DEAD),
-                    Duration.ofSeconds(20));
+            cluster.runUntil(() -> Scenario.everyoneSees(cluster, 7, MemberStatus.DEAD), Duration.ofSeconds(20));
             Scenario.assertNoOtherDetected(cluster, 7);
         }
     }
@@ -79,11 +74,10 @@ class DisseminationModeTest {
 
     private static SimCluster formed(DisseminationMode mode, long seed) {
         NodeConfig lan = NodeConfig.lan();
-        return Scenario.formed(
-                SimCluster.of(NODES)
-                        .seed(seed)
-                        .scenario(mode.toString())
-                        .config(lan.with(DISSEMINATION_MODE, mode))
-                        .seeds(0, 1, 2));
+        return Scenario.formed(SimCluster.of(NODES)
+                .seed(seed)
+                .scenario(mode.toString())
+                .config(lan.with(DISSEMINATION_MODE, mode))
+                .seeds(0, 1, 2));
     }
 }

@@ -8,13 +8,11 @@ import io.gossipdiscovery.sim.SimNode;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 import io.gossipdiscovery.sim.trace.TraceListener;
-
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes publish events. The simulator checks that no node gets one twice or in disorder. */
 class EventsTest {
@@ -90,13 +88,11 @@ class EventsTest {
     @RandomSeeds(3)
     void withoutNewEventsNothingIsSent(long seed) {
         PacketCounter counter = new PacketCounter();
-        SimCluster cluster =
-                Scenario.formed(
-                        SimCluster.of(20)
-                                .seed(seed)
-                                .scenario("cost of events")
-                                .seeds(0, 1, 2)
-                                .traceListener(counter));
+        SimCluster cluster = Scenario.formed(SimCluster.of(20)
+                .seed(seed)
+                .scenario("cost of events")
+                .seeds(0, 1, 2)
+                .traceListener(counter));
         assertThat(counter.packets).isZero();
         cluster.publish(0, "test", PAYLOAD);
         cluster.runFor(Duration.ofSeconds(1));
@@ -121,8 +117,7 @@ class EventsTest {
         private int packets;
 
         @Override
-        public void packet(
-                String what, int node, int peer, TransportKind transport, ByteBuffer content) {
+        public void packet(String what, int node, int peer, TransportKind transport, ByteBuffer content) {
             packets += what.equals("send") && content.get(MESSAGE_AT) >= EVENTS ? 1 : 0;
         }
     }

@@ -8,32 +8,26 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What it costs if one node registers 2,000 instances. All of them have about 190 kB. */
 @Tag("slow")
 class ExternalInstancesTest {
     private static final int REGISTRAR = 3;
 
-    private final List<ExternalInstance> external =
-            new ArrayList<>(
-                    IntStream.range(0, 2000)
-                            .mapToObj(ExternalInstancesTest::external)
-                            .sorted(
-                                    Comparator.comparing(
-                                            ExternalInstance::key, ExternalInstance.ORDER))
-                            .toList());
+    private final List<ExternalInstance> external = new ArrayList<>(IntStream.range(0, 2000)
+            .mapToObj(ExternalInstancesTest::external)
+            .sorted(Comparator.comparing(ExternalInstance::key, ExternalInstance.ORDER))
+            .toList());
 
     private SimCluster cluster;
 
@@ -127,9 +121,8 @@ class ExternalInstancesTest {
     private static ExternalInstance external(int i) {
         String service = "old-service-" + i % 100;
         String host = "10.9." + i / 250 + "." + (1 + i % 250);
-        Instance instance =
-                Instance.of(service, host + ":" + service + ":8080", host, 8080)
-                        .withMetadata(Map.of("management.port", "8080"));
+        Instance instance = Instance.of(service, host + ":" + service + ":8080", host, 8080)
+                .withMetadata(Map.of("management.port", "8080"));
         return new ExternalInstance(instance, ExternalState.ELSEWHERE, 1, false);
     }
 }

@@ -3,18 +3,15 @@ package io.gossipdiscovery.scenarios;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import static io.gossipdiscovery.scenarios.Scenario.range;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
-import org.junit.jupiter.api.Tag;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 
 /** Nodes start and find each other through their seeds. */
 @Tag("slow")
@@ -50,7 +47,8 @@ class FormationTest {
 
     @RandomSeeds(5)
     void aCrashIsNoticedRightAfterManyNodesHaveStarted(long seed) {
-        SimCluster cluster = SimCluster.of(50).seed(seed).scenario("early crash").seeds(0).build();
+        SimCluster cluster =
+                SimCluster.of(50).seed(seed).scenario("early crash").seeds(0).build();
         cluster.startAll();
         cluster.runUntil(cluster::converged, Duration.ofSeconds(3));
         cluster.crash(7);
@@ -59,8 +57,11 @@ class FormationTest {
     }
 
     private static void form(int nodes, long seed, Duration limit) {
-        SimCluster cluster =
-                SimCluster.of(nodes).seed(seed).scenario("formation").seeds(0, 1, 2).build();
+        SimCluster cluster = SimCluster.of(nodes)
+                .seed(seed)
+                .scenario("formation")
+                .seeds(0, 1, 2)
+                .build();
         cluster.startAll();
         cluster.runUntil(cluster::converged, limit);
         TreeSet<String> all = new TreeSet<>();
@@ -76,8 +77,11 @@ class FormationTest {
 
     @RandomSeeds(5)
     void allNodesCanBeSeeds(long seed) {
-        SimCluster cluster =
-                SimCluster.of(20).seed(seed).scenario("all are seeds").seeds(range(0, 20)).build();
+        SimCluster cluster = SimCluster.of(20)
+                .seed(seed)
+                .scenario("all are seeds")
+                .seeds(range(0, 20))
+                .build();
         for (int i = 0; i < 20; i++) {
             int node = Math.floorMod(i * 7 + seed, 20);
             cluster.in(Duration.ofMillis(i * seed % 1000), () -> cluster.start(node));
@@ -88,7 +92,8 @@ class FormationTest {
 
     @RandomSeeds(3)
     void aSingleNodeServesItsOwnInstances(long seed) {
-        SimCluster cluster = SimCluster.of(3).seed(seed).scenario("alone").seeds(0, 1, 2).build();
+        SimCluster cluster =
+                SimCluster.of(3).seed(seed).scenario("alone").seeds(0, 1, 2).build();
         cluster.start(1);
         cluster.runFor(Duration.ofSeconds(30));
         assertThat(cluster.converged()).isTrue();
@@ -98,7 +103,8 @@ class FormationTest {
 
     @RandomSeeds(3)
     void theSeedCanStartLast(long seed) {
-        SimCluster cluster = SimCluster.of(5).seed(seed).scenario("late seed").seeds(0).build();
+        SimCluster cluster =
+                SimCluster.of(5).seed(seed).scenario("late seed").seeds(0).build();
         for (int i = 1; i < 5; i++) {
             cluster.start(i);
         }
@@ -109,8 +115,11 @@ class FormationTest {
 
     @RandomSeeds(3)
     void aSeedCanCrashWhileOthersJoin(long seed) {
-        SimCluster cluster =
-                SimCluster.of(40).seed(seed).scenario("seed crashes").seeds(0, 1, 2).build();
+        SimCluster cluster = SimCluster.of(40)
+                .seed(seed)
+                .scenario("seed crashes")
+                .seeds(0, 1, 2)
+                .build();
         cluster.startAll();
         cluster.runFor(Duration.ofMillis(5));
         cluster.crash(0);
@@ -120,12 +129,11 @@ class FormationTest {
 
     @RandomSeeds(3)
     void theNodeItselfDuplicatesAndMissingNodesCanBeAmongTheSeeds(long seed) {
-        SimCluster cluster =
-                SimCluster.of(9)
-                        .seed(seed)
-                        .scenario("strange seeds")
-                        .seeds(node -> new int[] {node, 1, 1, 8, 8, 2})
-                        .build();
+        SimCluster cluster = SimCluster.of(9)
+                .seed(seed)
+                .scenario("strange seeds")
+                .seeds(node -> new int[] {node, 1, 1, 8, 8, 2})
+                .build();
         for (int i = 0; i < 8; i++) {
             cluster.start(i);
         }
@@ -137,12 +145,11 @@ class FormationTest {
     @RandomSeeds(3)
     void twoClustersMergeThroughACommonSeed(long seed) {
         int common = 20;
-        SimCluster cluster =
-                SimCluster.of(21)
-                        .seed(seed)
-                        .scenario("two clusters merge")
-                        .seeds(i -> i < 10 ? new int[] {0, common} : new int[] {10, common})
-                        .build();
+        SimCluster cluster = SimCluster.of(21)
+                .seed(seed)
+                .scenario("two clusters merge")
+                .seeds(i -> i < 10 ? new int[] {0, common} : new int[] {10, common})
+                .build();
         for (int i = 0; i < common; i++) {
             cluster.start(i);
         }
@@ -158,13 +165,12 @@ class FormationTest {
     void clustersWithDifferentNamesDoNotMerge(long seed) {
         NodeConfig blue = NodeConfig.lan().cluster("blue");
         NodeConfig green = NodeConfig.lan().cluster("green");
-        SimCluster cluster =
-                SimCluster.of(10)
-                        .seed(seed)
-                        .scenario("two names")
-                        .config(i -> i < 5 ? blue : green)
-                        .seeds(0, 5)
-                        .build();
+        SimCluster cluster = SimCluster.of(10)
+                .seed(seed)
+                .scenario("two names")
+                .config(i -> i < 5 ? blue : green)
+                .seeds(0, 5)
+                .build();
         cluster.startAll();
         cluster.runFor(Duration.ofSeconds(60));
         assertThat(cluster.converged(range(0, 5))).isTrue();
@@ -176,18 +182,15 @@ class FormationTest {
     @RandomSeeds(3)
     void nodesCanHaveDifferentIntervalsAndTimeouts(long seed) {
         NodeConfig quick = NodeConfig.local();
-        NodeConfig probe =
-                NodeConfig.lan()
-                        .with(PROBE_INTERVAL, Duration.ofSeconds(3))
-                        .with(PROBE_TIMEOUT, Duration.ofMillis(500));
+        NodeConfig probe = NodeConfig.lan()
+                .with(PROBE_INTERVAL, Duration.ofSeconds(3))
+                .with(PROBE_TIMEOUT, Duration.ofMillis(500));
         NodeConfig slow = probe;
-        SimCluster cluster =
-                Scenario.formed(
-                        SimCluster.of(12)
-                                .seed(seed)
-                                .scenario("different settings")
-                                .config(node -> node % 2 == 0 ? quick : slow)
-                                .seeds(0, 1, 2));
+        SimCluster cluster = Scenario.formed(SimCluster.of(12)
+                .seed(seed)
+                .scenario("different settings")
+                .config(node -> node % 2 == 0 ? quick : slow)
+                .seeds(0, 1, 2));
         cluster.runFor(Duration.ofMinutes(2));
         assertThat(cluster.detections().all()).isEmpty();
         cluster.crash(7);

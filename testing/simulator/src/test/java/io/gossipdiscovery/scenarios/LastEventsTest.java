@@ -6,13 +6,11 @@ import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.history.ProcessEvents;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
+import java.time.Duration;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import java.time.Duration;
-import java.util.stream.IntStream;
 
 /** A node publishes events and leaves at once. */
 class LastEventsTest {
@@ -31,7 +29,8 @@ class LastEventsTest {
 
     @RandomSeeds(20)
     void aJobThatHasNotJoinedYetJoinsFirst(long seed) {
-        SimCluster cluster = SimCluster.of(NODES).seed(seed).scenario("a job").seeds(0, 1).build();
+        SimCluster cluster =
+                SimCluster.of(NODES).seed(seed).scenario("a job").seeds(0, 1).build();
         IntStream.range(0, PUBLISHER).forEach(cluster::start);
         cluster.runUntil(cluster::converged, Duration.ofSeconds(20));
 
@@ -43,7 +42,8 @@ class LastEventsTest {
 
     @Test
     void aJobThatFindsNobodyIsWarned() {
-        SimCluster cluster = SimCluster.of(NODES).seed(1).scenario("a job").seeds(0, 1).build();
+        SimCluster cluster =
+                SimCluster.of(NODES).seed(1).scenario("a job").seeds(0, 1).build();
         cluster.start(PUBLISHER);
 
         publishAndLeave(cluster, 1, 50);
@@ -65,9 +65,8 @@ class LastEventsTest {
         cluster.resume(0);
 
         assertThat(cluster.node(1).events().wasWarnedAtLeave()).isTrue();
-        assertThat(
-                        cluster.node(0).events().receivedCount() == 2
-                                || cluster.node(0).events().lostCount() > 0)
+        assertThat(cluster.node(0).events().receivedCount() == 2
+                        || cluster.node(0).events().lostCount() > 0)
                 .isTrue();
     }
 

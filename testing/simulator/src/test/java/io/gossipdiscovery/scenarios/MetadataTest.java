@@ -6,20 +6,17 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node changes the instances that it serves. */
 class MetadataTest {
     @RandomSeeds(3)
     void aChangeReachesAll(long seed) {
         SimCluster cluster = Scenario.formed(30, seed, "metadata change");
-        cluster.setInstances(
-                17, List.of(Scenario.instance("parcels-1"), Scenario.instance("parcels-2")));
+        cluster.setInstances(17, List.of(Scenario.instance("parcels-1"), Scenario.instance("parcels-2")));
         cluster.runUntil(cluster::converged, Duration.ofSeconds(2));
         assertThat(Scenario.catalogIds(cluster.node(4)))
                 .contains("parcels-1", "parcels-2")

@@ -4,20 +4,17 @@ import static io.gossipdiscovery.internal.config.Setting.DISSEMINATION_INTERVAL;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_ATTEMPTS;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.sim.SimCluster;
-
-import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** What the SWIM paper says about large clusters and averages. The seeds are fixed. */
 @Tag("slow")
@@ -41,13 +38,11 @@ class PaperFiguresTest {
 
     private static double intervalsUntilFirstProbe(SimCluster cluster, int node) {
         cluster.crash(node);
-        Duration suspected =
-                cluster.runUntil(() -> isSuspected(cluster, node), Duration.ofSeconds(20));
+        Duration suspected = cluster.runUntil(() -> isSuspected(cluster, node), Duration.ofSeconds(20));
         cluster.runUntil(cluster::converged, Duration.ofSeconds(60));
         cluster.start(node);
         cluster.runUntil(cluster::converged, Duration.ofSeconds(20));
-        double probedNanos =
-                suspected.toNanos() - LAN.nanos(PROBE_TIMEOUT) * LAN.get(PROBE_ATTEMPTS);
+        double probedNanos = suspected.toNanos() - LAN.nanos(PROBE_TIMEOUT) * LAN.get(PROBE_ATTEMPTS);
         return probedNanos / LAN.nanos(PROBE_INTERVAL);
     }
 
@@ -63,8 +58,7 @@ class PaperFiguresTest {
     @Test
     @DisplayName("SWIM 3.1: the load of a node does not depend on the size of the cluster")
     void constantLoad() {
-        assertThat(packetsPerSecond(64))
-                .isBetween(0.9 * packetsPerSecond(16), 1.1 * packetsPerSecond(16));
+        assertThat(packetsPerSecond(64)).isBetween(0.9 * packetsPerSecond(16), 1.1 * packetsPerSecond(16));
     }
 
     private static double packetsPerSecond(int nodes) {
@@ -90,7 +84,8 @@ class PaperFiguresTest {
             for (int i = 0; i < nanos.length; i++) {
                 SimCluster cluster = Scenario.formed(nodes, i + 1, "spread");
                 cluster.setInstances(3, List.of(Scenario.instance("news")));
-                nanos[i] = cluster.runUntil(cluster::converged, Duration.ofSeconds(5)).toNanos();
+                nanos[i] = cluster.runUntil(cluster::converged, Duration.ofSeconds(5))
+                        .toNanos();
             }
             Arrays.sort(nanos);
             double rounds = Math.ceil(Math.log(nodes));

@@ -5,7 +5,6 @@ import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MAXIMUM_FACTOR;
 import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.Catalog;
@@ -17,7 +16,6 @@ import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimNode;
 import io.gossipdiscovery.sim.SimSetup;
 import io.gossipdiscovery.sim.network.Traffic;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,9 +64,7 @@ public final class Scenario {
         return config.get(PROBE_INTERVAL)
                 .multipliedBy(Math.min(2L * nodes, 10))
                 .plusNanos(config.nanos(PROBE_TIMEOUT) * config.get(PROBE_ATTEMPTS))
-                .plus(
-                        config.get(SUSPICION_MINIMUM)
-                                .multipliedBy(config.get(SUSPICION_MAXIMUM_FACTOR)))
+                .plus(config.get(SUSPICION_MINIMUM).multipliedBy(config.get(SUSPICION_MAXIMUM_FACTOR)))
                 .plusSeconds(2);
     }
 

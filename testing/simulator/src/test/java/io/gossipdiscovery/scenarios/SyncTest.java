@@ -3,7 +3,6 @@ package io.gossipdiscovery.scenarios;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import static io.gossipdiscovery.scenarios.Scenario.range;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -11,12 +10,10 @@ import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.Traffic;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
-import org.junit.jupiter.api.Tag;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** Nodes have different views and make them equal. */
 class SyncTest {
@@ -34,16 +31,12 @@ class SyncTest {
         int nodes = 300;
         // With slow probes, nobody suspects the deaf node. Its refutation would count as traffic.
         NodeConfig slow =
-                NodeConfig.lan()
-                        .with(PROBE_INTERVAL, Duration.ofSeconds(3))
-                        .with(PROBE_TIMEOUT, Duration.ofSeconds(1));
-        SimCluster cluster =
-                Scenario.formed(
-                        SimCluster.of(nodes)
-                                .seed(seed)
-                                .scenario("one difference")
-                                .seeds(0, 1, 2)
-                                .config(slow));
+                NodeConfig.lan().with(PROBE_INTERVAL, Duration.ofSeconds(3)).with(PROBE_TIMEOUT, Duration.ofSeconds(1));
+        SimCluster cluster = Scenario.formed(SimCluster.of(nodes)
+                .seed(seed)
+                .scenario("one difference")
+                .seeds(0, 1, 2)
+                .config(slow));
         cluster.runFor(Duration.ofSeconds(10)); // until the new nodes stop pinging their seed
 
         missAnUpdate(cluster, 7, 3);
@@ -57,7 +50,9 @@ class SyncTest {
     }
 
     private static List<Traffic> traffic(SimCluster cluster) {
-        return IntStream.range(0, cluster.size()).mapToObj(i -> cluster.node(i).traffic()).toList();
+        return IntStream.range(0, cluster.size())
+                .mapToObj(i -> cluster.node(i).traffic())
+                .toList();
     }
 
     /** A node changes its instances while another one receives nothing. */
@@ -73,12 +68,11 @@ class SyncTest {
     void aNodeCanJoinByUdpOrTcpAlone(long seed) {
         for (TransportKind blocked : TransportKind.values()) {
             int joining = 29;
-            SimCluster cluster =
-                    SimCluster.of(30)
-                            .seed(seed)
-                            .scenario(blocked + " blocked")
-                            .seeds(0, 1, 2)
-                            .build();
+            SimCluster cluster = SimCluster.of(30)
+                    .seed(seed)
+                    .scenario(blocked + " blocked")
+                    .seeds(0, 1, 2)
+                    .build();
             for (int i : range(0, joining)) {
                 cluster.start(i);
                 cluster.network().block(blocked, i, joining);

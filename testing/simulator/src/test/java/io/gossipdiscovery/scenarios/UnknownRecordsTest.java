@@ -23,7 +23,6 @@ import io.gossipdiscovery.sim.SwimProtocol;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.sim.trace.TraceListener;
-
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -56,13 +55,12 @@ class UnknownRecordsTest {
 
     @RandomSeeds(5)
     void aNewKindOfRecordArrivesThroughNodesThatDoNotKnowIt(long seed) {
-        SimCluster cluster =
-                SimCluster.of(8)
-                        .seed(seed)
-                        .seeds(SEED)
-                        .protocol(this::protocol)
-                        .traceListener(new Carriers())
-                        .build();
+        SimCluster cluster = SimCluster.of(8)
+                .seed(seed)
+                .seeds(SEED)
+                .protocol(this::protocol)
+                .traceListener(new Carriers())
+                .build();
         for (int reader : List.of(READER, LATE_READER)) {
             cluster.network().block(WRITER, reader);
             cluster.network().block(reader, WRITER);
@@ -92,22 +90,15 @@ class UnknownRecordsTest {
     }
 
     private SwimProtocol protocol(
-            NodeId self,
-            NodeConfig config,
-            RandomGenerator random,
-            Outbox outbox,
-            MemberListener listener) {
+            NodeId self, NodeConfig config, RandomGenerator random, Outbox outbox, MemberListener listener) {
         if (!self.address().equals(SimAddresses.of(WRITER))) {
             return new SwimProtocol(self, config, random, outbox, listener, reader(self.address()));
         }
         return new SwimProtocol(self, config, random, outbox, listener) {
             @Override
             protected List<MetadataRecord> records(
-                    List<Instance> instances,
-                    List<ExternalInstance> external,
-                    List<SiteLink> links) {
-                List<MetadataRecord> records =
-                        new ArrayList<>(super.records(instances, external, links));
+                    List<Instance> instances, List<ExternalInstance> external, List<SiteLink> links) {
+                List<MetadataRecord> records = new ArrayList<>(super.records(instances, external, links));
                 for (int i = 0; i < written.size(); i++) {
                     byte[] value = written.get(i).getBytes(StandardCharsets.UTF_8);
                     records.add(new MetadataRecord(new RecordKey(KIND, i), value, null));
@@ -139,16 +130,12 @@ class UnknownRecordsTest {
 
     private final class Carriers implements TraceListener {
         @Override
-        public void packet(
-                String what, int node, int peer, TransportKind transport, ByteBuffer content) {
+        public void packet(String what, int node, int peer, TransportKind transport, ByteBuffer content) {
             if (what.equals("recv") && node == READER) {
                 assertThat(peer).isNotEqualTo(WRITER);
                 new PacketReader(NodeConfig.lan().cluster())
                         .read(transport, SimAddresses.of(peer), content).rumors().stream()
-                                .filter(
-                                        it ->
-                                                isWriter(it.about())
-                                                        && RumorCodec.metadataBytes(it) > 0)
+                                .filter(it -> isWriter(it.about()) && RumorCodec.metadataBytes(it) > 0)
                                 .forEach(it -> carriers.add(it.getClass()));
             }
         }

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.scenarios;
 
 import static io.gossipdiscovery.scenarios.Scenario.range;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Instance;
@@ -9,11 +8,9 @@ import io.gossipdiscovery.model.Visibility;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
-import org.junit.jupiter.api.Tag;
-
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /**
  * {@code awaitVisible}: a node waits until others have its latest instances. The invariants check
@@ -57,8 +54,7 @@ class VisibilityTest {
         assertThat(await(cluster, instances, 1, limit)).isEqualTo(new Visibility(others, others));
     }
 
-    private static Visibility await(
-            SimCluster cluster, List<Instance> instances, double fraction, Duration timeout) {
+    private static Visibility await(SimCluster cluster, List<Instance> instances, double fraction, Duration timeout) {
         cluster.setInstances(0, instances);
         long waitId = cluster.awaitVisible(0, fraction, timeout);
         cluster.runUntil(() -> cluster.node(0).visibility(waitId).isPresent(), LIMIT);
@@ -69,16 +65,14 @@ class VisibilityTest {
     void nodesBehindAPartitionDoNotCount(long seed) {
         SimCluster cluster = Scenario.formed(10, seed, "visible during a partition");
         cluster.network().isolate(range(0, 4));
-        assertThat(await(cluster, CHANGED, 1, Duration.ofSeconds(1)))
-                .isEqualTo(new Visibility(3, 9));
+        assertThat(await(cluster, CHANGED, 1, Duration.ofSeconds(1))).isEqualTo(new Visibility(3, 9));
     }
 
     @RandomSeeds(3)
     void theWaitLastsUntilACrashedNodeIsSeenAsDead(long seed) {
         SimCluster cluster = Scenario.formed(10, seed, "visible after a crash");
         cluster.crash(7);
-        assertThat(await(cluster, CHANGED, 1, Duration.ofMinutes(1)))
-                .isEqualTo(new Visibility(8, 8));
+        assertThat(await(cluster, CHANGED, 1, Duration.ofMinutes(1))).isEqualTo(new Visibility(8, 8));
     }
 
     @RandomSeeds(3)
@@ -87,8 +81,7 @@ class VisibilityTest {
         cluster.pause(7);
         cluster.in(Duration.ofSeconds(5), () -> cluster.resume(7));
         Duration before = cluster.now();
-        assertThat(await(cluster, CHANGED, 1, Duration.ofMinutes(1)))
-                .isEqualTo(new Visibility(9, 9));
+        assertThat(await(cluster, CHANGED, 1, Duration.ofMinutes(1))).isEqualTo(new Visibility(9, 9));
         assertThat(cluster.now().minus(before)).isBetween(Duration.ofSeconds(5), LIMIT);
     }
 

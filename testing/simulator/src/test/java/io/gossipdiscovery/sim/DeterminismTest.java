@@ -7,11 +7,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 import io.gossipdiscovery.sim.trace.TraceListener;
-
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,6 +14,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** The random seed alone decides what happens in a simulation. */
 class DeterminismTest {
@@ -40,21 +38,16 @@ class DeterminismTest {
     /** Returns all changes of members that the nodes saw while some of them crashed and left. */
     private static List<String> changes(long seed, UnaryOperator<SimSetup> encryption) {
         List<String> changes = new ArrayList<>();
-        SimSetup setup =
-                SimCluster.of(12)
-                        .seed(seed)
-                        .seeds(0, 1)
-                        .quality(LinkQuality.calm().withLoss(0.1))
-                        .traceListener(
-                                new TraceListener() {
-                                    @Override
-                                    public void memberChanged(
-                                            int node,
-                                            @Nullable Member before,
-                                            @Nullable Member now) {
-                                        changes.add(node + ": " + before + " -> " + now);
-                                    }
-                                });
+        SimSetup setup = SimCluster.of(12)
+                .seed(seed)
+                .seeds(0, 1)
+                .quality(LinkQuality.calm().withLoss(0.1))
+                .traceListener(new TraceListener() {
+                    @Override
+                    public void memberChanged(int node, @Nullable Member before, @Nullable Member now) {
+                        changes.add(node + ": " + before + " -> " + now);
+                    }
+                });
         SimCluster cluster = encryption.apply(setup).build();
         cluster.startAll();
         cluster.runFor(Duration.ofSeconds(10));
@@ -70,16 +63,15 @@ class DeterminismTest {
     @Test
     @Tag("slow")
     void anotherJvmGivesTheSameRun() throws IOException, InterruptedException {
-        Process process =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                DeterminismTest.class.getName(),
-                                "3")
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        DeterminismTest.class.getName(),
+                        "3")
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
         assertThat(output.strip()).isEqualTo(Long.toHexString(run(3)));

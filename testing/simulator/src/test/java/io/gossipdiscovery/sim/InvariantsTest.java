@@ -11,13 +11,11 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.sim.runtime.SimFailure;
-
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** Reports changes that a correct node never reports, and checks that they are noticed. */
 class InvariantsTest {
@@ -48,8 +46,7 @@ class InvariantsTest {
     @Test
     void aStatusMustNotGoBack() {
         report(null, member(MemberStatus.DEAD, 1));
-        assertViolation(
-                "goes back from", member(MemberStatus.DEAD, 1), member(MemberStatus.ALIVE, 1));
+        assertViolation("goes back from", member(MemberStatus.DEAD, 1), member(MemberStatus.ALIVE, 1));
     }
 
     @Test
@@ -61,22 +58,16 @@ class InvariantsTest {
     void incarnationsGenerationsAndNodesMustExist() {
         assertViolation("an incarnation that does not exist", null, member(MemberStatus.ALIVE, 2));
         NodeId later = new NodeId(id.address(), 6);
-        assertViolation(
-                "never ran", null, new Member(later, MemberStatus.ALIVE, 1, Optional.empty()));
+        assertViolation("never ran", null, new Member(later, MemberStatus.ALIVE, 1, Optional.empty()));
         NodeId unknown = new NodeId(Address.of("10.0.0.9", 7946), 5);
-        assertViolation(
-                "does not exist",
-                null,
-                new Member(unknown, MemberStatus.ALIVE, 1, Optional.empty()));
+        assertViolation("does not exist", null, new Member(unknown, MemberStatus.ALIVE, 1, Optional.empty()));
     }
 
     @Test
     void metadataMustNotBeChangedByOthers() {
         NodeMetadata changed = new NodeMetadata(metadata.version(), metadata.labels(), List.of());
         assertViolation(
-                "that the member never sent",
-                null,
-                new Member(id, MemberStatus.ALIVE, 1, Optional.of(changed)));
+                "that the member never sent", null, new Member(id, MemberStatus.ALIVE, 1, Optional.of(changed)));
     }
 
     @Test

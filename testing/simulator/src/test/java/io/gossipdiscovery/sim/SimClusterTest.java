@@ -7,14 +7,12 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.scenarios.Scenario;
 import io.gossipdiscovery.sim.network.Traffic;
 import io.gossipdiscovery.sim.runtime.SimFailure;
-
-import org.junit.jupiter.api.Test;
-
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class SimClusterTest {
     @Test
@@ -41,11 +39,9 @@ class SimClusterTest {
     @Test
     void anExceptionNamesTheSeed() {
         SimCluster cluster = SimCluster.of(1).seed(4711).build();
-        cluster.in(
-                Duration.ofSeconds(1),
-                () -> {
-                    throw new IllegalStateException("broken");
-                });
+        cluster.in(Duration.ofSeconds(1), () -> {
+            throw new IllegalStateException("broken");
+        });
         assertThatThrownBy(() -> cluster.runFor(Duration.ofSeconds(2)))
                 .isInstanceOf(SimFailure.class)
                 .hasMessageContaining("-Dsim.seed=4711")
@@ -104,7 +100,8 @@ class SimClusterTest {
     @Test
     void theTraceShowsPacketsAndMembers() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        SimCluster cluster = SimCluster.of(3).traceTo(new PrintStream(bytes, true)).build();
+        SimCluster cluster =
+                SimCluster.of(3).traceTo(new PrintStream(bytes, true)).build();
         cluster.start(0);
         cluster.start(1);
         cluster.runFor(Duration.ofSeconds(1));

@@ -1,10 +1,9 @@
 package io.gossipdiscovery.system;
 
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A generated application: what its endpoints call, and the pods that run it. */
 final class Application {
@@ -51,19 +50,12 @@ final class Application {
      * @param breakerWindow the number of calls that its circuit breaker looks at, or zero for none
      * @param isTolerated whether the endpoint succeeds although the call fails
      */
-    record Dependency(
-            Endpoint target,
-            Duration timeout,
-            int breakerWindow,
-            Duration breakerWait,
-            boolean isTolerated) {
+    record Dependency(Endpoint target, Duration timeout, int breakerWindow, Duration breakerWait, boolean isTolerated) {
         @Override
         public String toString() {
             return target
                     + (timeout.isZero() ? "" : " timeout " + timeout.toSeconds())
-                    + (breakerWindow == 0
-                            ? ""
-                            : " breaker " + breakerWindow + "/" + breakerWait.toSeconds())
+                    + (breakerWindow == 0 ? "" : " breaker " + breakerWindow + "/" + breakerWait.toSeconds())
                     + (isTolerated ? " tolerated" : "");
         }
     }

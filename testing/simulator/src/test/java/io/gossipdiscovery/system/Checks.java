@@ -14,9 +14,6 @@ import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.system.Faults.Scope;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the calls, and checks the rules of guarantees.md once a second. */
 final class Checks {
@@ -54,8 +52,7 @@ final class Checks {
     /** Half of the connections without a login after which MariaDB blocks a host. */
     private static final int HARMLESS_CHECKS = 50;
 
-    private static final Set<ProblemKind> BLOCKED =
-            Set.of(ProblemKind.UDP_BLOCKED, ProblemKind.TCP_BLOCKED);
+    private static final Set<ProblemKind> BLOCKED = Set.of(ProblemKind.UDP_BLOCKED, ProblemKind.TCP_BLOCKED);
 
     private static final Scope[] DISCOVERY = {Scope.GOSSIP, Scope.AGENTS, Scope.LINKS};
 
@@ -126,7 +123,8 @@ final class Checks {
             responding.forEach(it -> ReportedCalls.check(world, it.process, responding));
         }
         checkHalfNetwork();
-        List<String> called = home.callers.stream().flatMap(it -> it.services().stream()).toList();
+        List<String> called =
+                home.callers.stream().flatMap(it -> it.services().stream()).toList();
         for (NodeProcess process : home.processes) {
             if (process.isRunning()) {
                 reportedSelections.check(world, process, called);
@@ -142,11 +140,9 @@ final class Checks {
         for (SimSite site : world.sites.values()) {
             for (NodeProcess process : site.processes) {
                 if (!calling.contains(process)
-                        && process.acceptedChecks.values().stream()
-                                .anyMatch(it -> it > HARMLESS_CHECKS)) {
+                        && process.acceptedChecks.values().stream().anyMatch(it -> it > HARMLESS_CHECKS)) {
                     throw world.violation(
-                            "%s calls nothing, but has connected to %s"
-                                    .formatted(process, process.acceptedChecks));
+                            "%s calls nothing, but has connected to %s".formatted(process, process.acceptedChecks));
                 }
             }
         }
@@ -179,24 +175,20 @@ final class Checks {
 
     /** A fallback depends on the catalog to know of each instance that is out of service. */
     private void checkRestrictions(SimCaller caller, String service, Observed seen) {
-        List<Program> listed =
-                programsOf(
-                        caller.process.catalog().all(service).stream()
-                                .filter(it -> it.state() == InstanceState.OUT_OF_SERVICE)
-                                .toList());
+        List<Program> listed = programsOf(caller.process.catalog().all(service).stream()
+                .filter(it -> it.state() == InstanceState.OUT_OF_SERVICE)
+                .toList());
         for (Program it : seen.outOfService) {
             if (it.isRunning() && !it.isStopping && !listed.contains(it)) {
-                throw world.violation(
-                        "%s has forgotten that %s is out of service".formatted(caller.process, it));
+                throw world.violation("%s has forgotten that %s is out of service".formatted(caller.process, it));
             }
         }
         seen.outOfService = listed;
     }
 
     private void call(SimCaller caller, String service, List<Problem> problems) {
-        Observed seen =
-                observed.computeIfAbsent(caller, any -> new HashMap<>())
-                        .computeIfAbsent(service, any -> new Observed(world.now()));
+        Observed seen = observed.computeIfAbsent(caller, any -> new HashMap<>())
+                .computeIfAbsent(service, any -> new Observed(world.now()));
         Selection selection = caller.select(service);
         if (faults.isCalm(RECOVERY, Scope.values())) {
             seen.control = programsOf(selection.entries());
@@ -205,7 +197,9 @@ final class Checks {
                 || !seen.control.stream().allMatch(it -> world.serves(caller.process.host, it))) {
             seen.control = List.of(); // more than discovery is broken
         }
-        seen.control = seen.control.stream().filter(it -> !isHiddenFromNewLinkNodes(it)).toList();
+        seen.control = seen.control.stream()
+                .filter(it -> !isHiddenFromNewLinkNodes(it))
+                .toList();
         checkExpiry(caller, selection, seen);
         checkRemovals(caller, selection, seen);
         checkLoad(caller, selection, seen);
@@ -233,13 +227,10 @@ final class Checks {
         if (hasPassed(FAILING, seen.succeededAt)
                 && reached.filter(it -> !it.isRunning()).isEmpty()
                 && problems.stream()
-                        .noneMatch(
-                                it ->
-                                        it.kind() == ProblemKind.CALLS_FAIL
-                                                && it.subject().equals(service))) {
-            throw world.violation(
-                    "Rule 2: all calls of %s to %s fail, but it reports %s"
-                            .formatted(caller.process, service, problems));
+                        .noneMatch(it -> it.kind() == ProblemKind.CALLS_FAIL
+                                && it.subject().equals(service))) {
+            throw world.violation("Rule 2: all calls of %s to %s fail, but it reports %s"
+                    .formatted(caller.process, service, problems));
         }
     }
 
@@ -257,14 +248,13 @@ final class Checks {
                 site.linkNodes.stream().filter(it -> it.process.isServing()).toList();
         return serving.stream().allMatch(it -> hasNeverReached(it, program))
                 && serving.stream()
-                        .anyMatch(
-                                it ->
-                                        !it.process.joinStatus().isJoining()
-                                                && !it.process.catalog().services().isEmpty());
+                        .anyMatch(it -> !it.process.joinStatus().isJoining()
+                                && !it.process.catalog().services().isEmpty());
     }
 
     private boolean hasNeverReached(SimLinkNode node, Program program) {
-        Address address = Address.of(program.host(), node.process.self().address().port());
+        Address address =
+                Address.of(program.host(), node.process.self().address().port());
         int provider = SimAddresses.node(address, SimAddresses.MAX_NODES);
         return faults.hasLasted(Scope.GOSSIP, world.since(node.startedAt))
                 && !world.cluster.network().isOpen(node.process.index, provider)
@@ -282,10 +272,9 @@ final class Checks {
 
     /** The stated exception from rule 1: an instance without a sign of life expires. */
     private void checkExpiry(SimCaller caller, Selection selection, Observed seen) {
-        boolean hasPeers =
-                caller.process.members().stream()
-                        .skip(1)
-                        .anyMatch(it -> it.status().isLive() && !it.isUnresponsive());
+        boolean hasPeers = caller.process.members().stream()
+                .skip(1)
+                .anyMatch(it -> it.status().isLive() && !it.isUnresponsive());
         long limit = UnconfirmedInstances.EXPIRY.toSeconds();
         Map<Program, Long> seconds = new HashMap<>();
         for (Candidate<CatalogEntry> candidate : selection.candidates()) {
@@ -293,17 +282,13 @@ final class Checks {
             Program program = world.program(entry.instance().host());
             if (!entry.isRegistered()
                     && (!entry.instance().canBeProbed()
-                            || world.connect(caller.process.host, program.host())
-                                    != Result.ACCEPTED)) {
-                seconds.put(
-                        program,
-                        seen.lifelessSeconds.getOrDefault(program, 0L) + (hasPeers ? 1 : 0));
+                            || world.connect(caller.process.host, program.host()) != Result.ACCEPTED)) {
+                seconds.put(program, seen.lifelessSeconds.getOrDefault(program, 0L) + (hasPeers ? 1 : 0));
             }
         }
         seen.lifelessSeconds = seconds;
         if (seconds.values().stream().anyMatch(it -> it > limit + REMOVAL.toSeconds())) {
-            throw world.violation(
-                    "%s has not let these expire: %s".formatted(caller.process, seconds));
+            throw world.violation("%s has not let these expire: %s".formatted(caller.process, seconds));
         }
         if (seconds.values().stream().anyMatch(it -> it >= limit - REMOVAL.toSeconds())) {
             seen.control = List.of();
@@ -317,13 +302,12 @@ final class Checks {
                 || 2 * selection.entries().size() >= seen.control.size()) {
             seen.sharedAt = world.now();
         } else if (hasPassed(OVERLOAD, seen.sharedAt)) {
-            throw world.violation(
-                    "Rule 1: %s overloads %s, but the control has %s. Left out: %s"
-                            .formatted(
-                                    caller.process,
-                                    selection,
-                                    seen.control,
-                                    selection.leftOut().values()));
+            throw world.violation("Rule 1: %s overloads %s, but the control has %s. Left out: %s"
+                    .formatted(
+                            caller.process,
+                            selection,
+                            seen.control,
+                            selection.leftOut().values()));
         }
     }
 
@@ -338,15 +322,9 @@ final class Checks {
             }
             if (program.endedAt != null
                     && entry.instance().canBeProbed()
-                    && isOverdue(
-                            caller,
-                            program,
-                            program.endedAt,
-                            unconfirmed.get(program),
-                            candidate)) {
-                throw world.violation(
-                        "Opposite of rule 1: %s still has %s as %s, %s"
-                                .formatted(caller.process, program, candidate.priority(), entry));
+                    && isOverdue(caller, program, program.endedAt, unconfirmed.get(program), candidate)) {
+                throw world.violation("Opposite of rule 1: %s still has %s as %s, %s"
+                        .formatted(caller.process, program, candidate.priority(), entry));
             }
         }
         seen.unconfirmedSince = unconfirmed;
@@ -378,26 +356,21 @@ final class Checks {
     /** One observer may not remove many instances at once, so it keeps them if many fail for it. */
     private boolean maySuspectItself(SimCaller caller, Program ended) {
         Catalog catalog = caller.process.catalog();
-        long failingAlike =
-                caller.services().stream()
-                        .flatMap(it -> Stream.of(catalog.all(it), catalog.remote(it)))
-                        .flatMap(List::stream)
-                        .map(it -> world.program(it.instance().host()))
-                        .filter(it -> it.site.equals(ended.site) && !it.isRunning())
-                        .distinct()
-                        .count();
-        boolean isBehindFirewall =
-                !ended.site.equals(home.name) && !faults.isCalm(ALL_CLEAR, Scope.STANDBY);
+        long failingAlike = caller.services().stream()
+                .flatMap(it -> Stream.of(catalog.all(it), catalog.remote(it)))
+                .flatMap(List::stream)
+                .map(it -> world.program(it.instance().host()))
+                .filter(it -> it.site.equals(ended.site) && !it.isRunning())
+                .distinct()
+                .count();
+        boolean isBehindFirewall = !ended.site.equals(home.name) && !faults.isCalm(ALL_CLEAR, Scope.STANDBY);
         return failingAlike > 1 || isBehindFirewall;
     }
 
     private void checkReports(SimCaller caller, List<Problem> problems) {
-        if (faults.isCalm(ALL_CLEAR, Scope.values())
-                && hasPassed(ALL_CLEAR, disturbedAt)
-                && !problems.isEmpty()) {
+        if (faults.isCalm(ALL_CLEAR, Scope.values()) && hasPassed(ALL_CLEAR, disturbedAt) && !problems.isEmpty()) {
             throw world.violation(
-                    "Rule 2: the system is healthy, but %s reports %s"
-                            .formatted(caller.process, problems));
+                    "Rule 2: the system is healthy, but %s reports %s".formatted(caller.process, problems));
         }
         if (faults.hasLasted(Scope.STANDBY, STANDBY_REPORT)
                 && faults.isCalm(ALL_CLEAR, Scope.GOSSIP)
@@ -405,8 +378,7 @@ final class Checks {
                 && !caller.process.catalog().sites().isEmpty()
                 && problems.stream().noneMatch(it -> it.kind() == ProblemKind.SITE_IMPAIRED)) {
             throw world.violation(
-                    "Rule 2: a failover would not work, but %s reports %s"
-                            .formatted(caller.process, problems));
+                    "Rule 2: a failover would not work, but %s reports %s".formatted(caller.process, problems));
         }
     }
 
@@ -419,8 +391,7 @@ final class Checks {
             world.cluster.runFor(Duration.ofMillis(100)); // the latest news may be on its way
         }
         if (!world.cluster.converged()) {
-            throw world.violation(
-                    "Rule 1: the network has healed, but the nodes have not found each other");
+            throw world.violation("Rule 1: the network has healed, but the nodes have not found each other");
         }
         for (SimCaller caller : home.callers) {
             if (caller.process.isServing()) {
@@ -435,37 +406,19 @@ final class Checks {
      */
     boolean hasSeveralSilentCandidates() {
         return home.callers.stream()
-                .anyMatch(
-                        caller ->
-                                caller.services().stream()
-                                                .flatMap(
-                                                        it ->
-                                                                caller
-                                                                        .select(it)
-                                                                        .candidates()
-                                                                        .stream())
-                                                .map(
-                                                        it ->
-                                                                world.program(
-                                                                        it.instance()
-                                                                                .instance()
-                                                                                .host()))
-                                                .filter(
-                                                        it ->
-                                                                !it.isRunning()
-                                                                        && world.connect(
-                                                                                        caller.process
-                                                                                                .host,
-                                                                                        it.host())
-                                                                                == Result.NO_REPLY)
-                                                .count()
-                                        > 1);
+                .anyMatch(caller -> caller.services().stream()
+                                .flatMap(it -> caller.select(it).candidates().stream())
+                                .map(it ->
+                                        world.program(it.instance().instance().host()))
+                                .filter(it -> !it.isRunning()
+                                        && world.connect(caller.process.host, it.host()) == Result.NO_REPLY)
+                                .count()
+                        > 1);
     }
 
     private void checkCandidates(SimCaller caller, String name) {
         ServiceName parsed = ServiceName.parse(name);
-        Set<Program> expected =
-                new HashSet<>(parsed.site().isEmpty() ? home.running(name) : List.of());
+        Set<Program> expected = new HashSet<>(parsed.site().isEmpty() ? home.running(name) : List.of());
         for (String linked : home.linked) {
             SimSite site = Objects.requireNonNull(world.names.get(linked));
             if (site.exports.contains(parsed.service())
@@ -473,16 +426,14 @@ final class Checks {
                 expected.addAll(site.running(parsed.service()));
             }
         }
-        List<CatalogEntry> candidates =
-                caller.select(name).candidates().stream()
-                        .map(Candidate::instance)
-                        .filter(it -> !isExempt(caller.process.host, it))
-                        .toList();
+        List<CatalogEntry> candidates = caller.select(name).candidates().stream()
+                .map(Candidate::instance)
+                .filter(it -> !isExempt(caller.process.host, it))
+                .toList();
         Set<Program> actual = new HashSet<>(programsOf(candidates));
         if (!actual.equals(expected)) {
-            throw world.violation(
-                    "Long after the last fault, %s has %s for %s, but %s run"
-                            .formatted(caller.process, actual, name, expected));
+            throw world.violation("Long after the last fault, %s has %s for %s, but %s run"
+                    .formatted(caller.process, actual, name, expected));
         }
     }
 

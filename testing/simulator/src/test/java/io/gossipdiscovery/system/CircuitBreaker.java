@@ -1,13 +1,11 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.system.Application.Dependency;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
+import org.jspecify.annotations.Nullable;
 
 /** Works as Resilience4j's does: it opens if half of the calls in its window have failed. */
 final class CircuitBreaker {
@@ -26,9 +24,7 @@ final class CircuitBreaker {
     }
 
     boolean allows(Duration now) {
-        return openedAt == null
-                || now.minus(openedAt).compareTo(settings.breakerWait()) >= 0
-                        && trials++ < TRIAL_CALLS;
+        return openedAt == null || now.minus(openedAt).compareTo(settings.breakerWait()) >= 0 && trials++ < TRIAL_CALLS;
     }
 
     void ended(@Nullable Incident failure, Duration now) {

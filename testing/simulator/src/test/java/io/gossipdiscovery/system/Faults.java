@@ -3,7 +3,6 @@ package io.gossipdiscovery.system;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.sim.network.SimNetwork;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,8 +38,7 @@ final class Faults {
     private record Fault(Scope scope, String text, Runnable gossip, Runnable repair) {}
 
     /** The loss of one protocol on some links, each given as the indexes of sender and receiver. */
-    private record BlockedLinks(SimNetwork network, TransportKind transport, List<int[]> links)
-            implements Runnable {
+    private record BlockedLinks(SimNetwork network, TransportKind transport, List<int[]> links) implements Runnable {
         @Override
         public void run() {
             links.forEach(it -> network.block(transport, it[0], it[1]));
@@ -80,24 +78,20 @@ final class Faults {
     /** Returns whether no fault of these scopes has been active for the given time. */
     boolean isCalm(Duration time, Scope... scopes) {
         return Stream.of(scopes)
-                .allMatch(
-                        it ->
-                                !isActive(it)
-                                        && world.since(changedAt.getOrDefault(it, time.negated()))
-                                                        .compareTo(time)
-                                                >= 0);
+                .allMatch(it -> !isActive(it)
+                        && world.since(changedAt.getOrDefault(it, time.negated()))
+                                        .compareTo(time)
+                                >= 0);
     }
 
     /** Starts a random fault that the topology allows, and ends it after the given time. */
     void startAny(Duration duration) {
-        List<Supplier<Fault>> kinds =
-                new ArrayList<>(List.of(this::gossip, this::gossip, this::dns, this::errors));
+        List<Supplier<Fault>> kinds = new ArrayList<>(List.of(this::gossip, this::gossip, this::dns, this::errors));
         if (!running(home.agents.stream()).isEmpty()) {
             kinds.add(this::agentsDown);
         }
         if (!home.linked.isEmpty()) {
-            kinds.addAll(
-                    List.of(this::polls, this::linkNodesDown, this::linkNodesDown, this::standby));
+            kinds.addAll(List.of(this::polls, this::linkNodesDown, this::linkNodesDown, this::standby));
         }
         start(world.pick(kinds).get(), duration);
     }
@@ -128,12 +122,9 @@ final class Faults {
     }
 
     private Fault gossip() {
-        SimSite site =
-                world.random.nextBoolean() ? home : world.pick(List.copyOf(world.names.values()));
+        SimSite site = world.random.nextBoolean() ? home : world.pick(List.copyOf(world.names.values()));
         List<NodeProcess> side =
-                world.random.nextBoolean()
-                        ? List.of(world.pick(site.alive()))
-                        : world.some(site.alive());
+                world.random.nextBoolean() ? List.of(world.pick(site.alive())) : world.some(site.alive());
         int[] nodes = indexesOf(side);
         SimNetwork network = world.cluster.network();
         return switch (world.random.nextInt(8)) {
@@ -141,13 +132,10 @@ final class Faults {
             case 1 -> onGossip("no gossip leaves " + side, () -> network.mute(nodes));
             case 2 -> onGossip(side + " have another key", () -> network.changeKey(nodes));
             case 3 ->
-                    onGossip(
-                            "the gossip port of " + side + " is filtered",
-                            () -> IntStream.of(nodes).forEach(network::filterPort));
-            case 4 ->
-                    onGossip(
-                            "gossip with " + side + " is rejected",
-                            () -> between(site, side, this::reject));
+                onGossip(
+                        "the gossip port of " + side + " is filtered",
+                        () -> IntStream.of(nodes).forEach(network::filterPort));
+            case 4 -> onGossip("gossip with " + side + " is rejected", () -> between(site, side, this::reject));
             case 5, 6 -> oneProtocol(site, side);
             default -> partition(side);
         };
@@ -161,13 +149,12 @@ final class Faults {
         List<int[]> links = new ArrayList<>();
         for (NodeProcess from : site.processes) {
             for (NodeProcess to : site.processes) {
-                boolean isBlocked =
-                        switch (way) {
-                            case "to" -> side.contains(to);
-                            case "from" -> side.contains(from);
-                            case "with" -> side.contains(from) != side.contains(to);
-                            default -> true;
-                        };
+                boolean isBlocked = switch (way) {
+                    case "to" -> side.contains(to);
+                    case "from" -> side.contains(from);
+                    case "with" -> side.contains(from) != side.contains(to);
+                    default -> true;
+                };
                 if (isBlocked && world.random.nextDouble() < share) {
                     links.add(new int[] {from.index, to.index});
                 }
@@ -193,8 +180,7 @@ final class Faults {
         world.cluster.network().rejectTcp(from.index, to.index);
     }
 
-    private static void between(
-            SimSite site, List<NodeProcess> side, BiConsumer<NodeProcess, NodeProcess> action) {
+    private static void between(SimSite site, List<NodeProcess> side, BiConsumer<NodeProcess, NodeProcess> action) {
         for (NodeProcess other : site.processes) {
             if (!side.contains(other)) {
                 side.forEach(it -> action.accept(it, other));
@@ -221,13 +207,13 @@ final class Faults {
     }
 
     private Fault polls() {
-        List<String> cut = world.some(home.linkNodes).stream().map(it -> it.process.host).toList();
+        List<String> cut =
+                world.some(home.linkNodes).stream().map(it -> it.process.host).toList();
         Result result = dropOrReject();
         return other(
                 Scope.LINKS,
                 "the polls of " + cut + " end with " + result,
-                world.firewall.add(
-                        Firewall.Traffic.LINK, (from, to) -> cut.contains(from), result));
+                world.firewall.add(Firewall.Traffic.LINK, (from, to) -> cut.contains(from), result));
     }
 
     private Fault agentsDown() {
@@ -235,8 +221,7 @@ final class Faults {
     }
 
     private Fault linkNodesDown() {
-        SimSite site =
-                world.random.nextBoolean() ? home : world.pick(List.copyOf(world.names.values()));
+        SimSite site = world.random.nextBoolean() ? home : world.pick(List.copyOf(world.names.values()));
         List<NodeProcess> all = running(site.linkNodes.stream().map(it -> it.process));
         if (all.isEmpty() || !canReplace(site, 2 * all.size()) || world.random.nextInt(4) > 0) {
             return down(Scope.LINKS, site, all);
@@ -245,17 +230,12 @@ final class Faults {
         all.forEach(it -> site.startLinkNode(isClusterKey));
         all.forEach(site::stop);
         List<NodeProcess> wrong =
-                List.copyOf(
-                        site.processes.subList(
-                                site.processes.size() - all.size(), site.processes.size()));
+                List.copyOf(site.processes.subList(site.processes.size() - all.size(), site.processes.size()));
         return new Fault(
                 Scope.LINKS,
                 "the link nodes %s are replaced by %s with a wrong key for the %s"
                         .formatted(all, wrong, isClusterKey ? "cluster" : "link"),
-                () ->
-                        world.cluster
-                                .network()
-                                .changeKey(indexesOf(isClusterKey ? wrong : List.of())),
+                () -> world.cluster.network().changeKey(indexesOf(isClusterKey ? wrong : List.of())),
                 () -> {
                     wrong.forEach(site::startLike);
                     wrong.forEach(site::stop);
@@ -272,18 +252,14 @@ final class Faults {
     }
 
     private Fault down(Scope scope, SimSite site, List<NodeProcess> all) {
-        List<NodeProcess> chosen =
-                all.isEmpty() || world.random.nextBoolean() ? all : world.some(all);
+        List<NodeProcess> chosen = all.isEmpty() || world.random.nextBoolean() ? all : world.some(all);
         int way = canReplace(site, chosen.size()) ? world.random.nextInt(4) : 0;
         if (way == 0) {
             chosen.forEach(it -> world.cluster.pause(it.index));
             return other(
                     scope,
                     chosen + " are paused",
-                    () ->
-                            chosen.stream()
-                                    .filter(NodeProcess::isAlive)
-                                    .forEach(NodeProcess::resume));
+                    () -> chosen.stream().filter(NodeProcess::isAlive).forEach(NodeProcess::resume));
         }
         chosen.forEach(way == 1 ? site::stop : it -> site.kill(it, way == 2));
         return other(
@@ -293,10 +269,9 @@ final class Faults {
     }
 
     private Fault errors() {
-        List<Program> sick =
-                world.programs.values().stream()
-                        .filter(it -> it.service().equals(SimSite.ORDERS) && !it.answersWithErrors)
-                        .toList();
+        List<Program> sick = world.programs.values().stream()
+                .filter(it -> it.service().equals(SimSite.ORDERS) && !it.answersWithErrors)
+                .toList();
         sick.forEach(it -> it.answersWithErrors = true);
         return other(
                 Scope.CALLS,
@@ -312,10 +287,8 @@ final class Faults {
                 "calls to " + site + " end with " + result,
                 world.firewall.add(
                         Firewall.Traffic.CALL,
-                        (from, to) ->
-                                world.program(to).site.equals(site)
-                                        && home.processes.stream()
-                                                .anyMatch(it -> it.host.equals(from)),
+                        (from, to) -> world.program(to).site.equals(site)
+                                && home.processes.stream().anyMatch(it -> it.host.equals(from)),
                         result));
     }
 }

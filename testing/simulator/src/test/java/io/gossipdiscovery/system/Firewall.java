@@ -1,7 +1,6 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;

@@ -3,13 +3,11 @@ package io.gossipdiscovery.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
-
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 
 /** Checks what the cluster page says in generated systems against what the generator has broken. */
 @Tag("slow")
@@ -54,10 +52,8 @@ class GeneratedIncidentsTest {
                         Budget.WRONG_FIGURE,
                         Sabotage.IS_TWO_MINUTES_LATE,
                         Budget.WRONG_TIME)
-                .forEach(
-                        (version, budget) ->
-                                assertThat(scores.get(version).exceeded(deviations))
-                                        .as("%s", version)
-                                        .contains(budget));
+                .forEach((version, budget) -> assertThat(scores.get(version).exceeded(deviations))
+                        .as("%s", version)
+                        .contains(budget));
     }
 }

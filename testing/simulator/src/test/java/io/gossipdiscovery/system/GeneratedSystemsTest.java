@@ -1,12 +1,6 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +8,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Checks static stability, its opposite, and that people are told, in generated systems. */
 @Tag("slow")
@@ -21,16 +19,15 @@ class GeneratedSystemsTest {
     /** One of this many runs has a fault that lasts for hours. */
     private static final int LONG_RUN_INTERVAL = Integer.getInteger("sim.systems.long", 100);
 
-    @TempDir static Path keys;
+    @TempDir
+    static Path keys;
 
     @BeforeAll
     static void writeKeys() throws IOException {
         for (String name : List.of("us", "ap", "wrong")) {
             Files.writeString(
                     keys.resolve(name),
-                    Base64.getEncoder()
-                            .encodeToString(
-                                    Arrays.copyOf(name.getBytes(StandardCharsets.UTF_8), 32)));
+                    Base64.getEncoder().encodeToString(Arrays.copyOf(name.getBytes(StandardCharsets.UTF_8), 32)));
         }
     }
 

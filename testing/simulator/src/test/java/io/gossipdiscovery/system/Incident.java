@@ -1,15 +1,13 @@
 package io.gossipdiscovery.system;
 
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A fault of an application, as the generator knows it. */
 final class Incident {
     /** The cause of the few calls that fail in every system. */
-    static final Incident NONE =
-            new Incident(Kind.ERRORS, new Application("", 0), List.of(), Duration.ZERO);
+    static final Incident NONE = new Incident(Kind.ERRORS, new Application("", 0), List.of(), Duration.ZERO);
 
     enum Kind {
         /** All requests get an error. */
@@ -67,7 +65,9 @@ final class Incident {
     final List<Pod> pods;
 
     final Duration began;
-    @Nullable Duration ended;
+
+    @Nullable
+    Duration ended;
 
     Incident(Kind kind, Application broken, List<Pod> pods, Duration began) {
         this.kind = kind;

@@ -5,9 +5,6 @@ import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.system.Incident.Kind;
 import io.gossipdiscovery.system.Pod.Attempt;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -18,6 +15,7 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One generated incident, watched on the page of a pod that it does not break. The run begins with
@@ -55,121 +53,81 @@ final class IncidentRun {
         world = new World(seed, Path.of(""));
         shop = new Shop(world);
         statements = new Statements(shop);
-        List<Application> essential =
-                shop.applications.stream()
-                        .filter(it -> !List.of(Shop.OPTIONAL, Shop.REPORTS).contains(it.name))
-                        .toList();
+        List<Application> essential = shop.applications.stream()
+                .filter(it -> !List.of(Shop.OPTIONAL, Shop.REPORTS).contains(it.name))
+                .toList();
         broken = world.pick(essential);
-        Application watching = world.pick(essential.stream().filter(it -> it != broken).toList());
+        Application watching =
+                world.pick(essential.stream().filter(it -> it != broken).toList());
         page = new OpenPage(shop, new Pod(shop, watching), this::checkFigures);
     }
 
     void run() {
         world.cluster.runFor(Duration.ofSeconds(45));
-        shop.rollOut(
-                world.pick(
-                        shop.applications.stream()
-                                .filter(it -> it != page.pod.application)
-                                .toList()));
-        watch(
-                world.between(Duration.ofSeconds(120), Duration.ofSeconds(150)),
-                () -> {
-                    requireNone(it -> it.affectsCalls() && !it.kind().isAboutCalls());
-                    score(
-                            Budget.FALSE_ALARM,
-                            all ->
-                                    all.stream()
-                                            .filter(statements::isStatistical)
-                                            .allMatch(statements::isAboutBatch));
-                });
-        shop.find(Shop.OPTIONAL)
-                .ifPresent(
-                        it -> {
-                            shop.start(Kind.ERRORS, it, List.of());
-                            watch(
-                                    world.between(Duration.ofMinutes(1), Duration.ofMinutes(3)),
-                                    () -> {});
-                        });
+        shop.rollOut(world.pick(shop.applications.stream()
+                .filter(it -> it != page.pod.application)
+                .toList()));
+        watch(world.between(Duration.ofSeconds(120), Duration.ofSeconds(150)), () -> {
+            requireNone(it -> it.affectsCalls() && !it.kind().isAboutCalls());
+            score(
+                    Budget.FALSE_ALARM,
+                    all -> all.stream().filter(statements::isStatistical).allMatch(statements::isAboutBatch));
+        });
+        shop.find(Shop.OPTIONAL).ifPresent(it -> {
+            shop.start(Kind.ERRORS, it, List.of());
+            watch(world.between(Duration.ofMinutes(1), Duration.ofMinutes(3)), () -> {});
+        });
 
         Incident fault = breakSomething();
         watchFirstMinute(fault);
         watch(world.between(Duration.ofSeconds(10), Duration.ofSeconds(100)), this::checkTimes);
 
-        boolean wasNamed =
-                shop.incidents.size() == 1
-                        && !page.problems.isEmpty()
-                        && isSubject(page.problems.get(0));
+        boolean wasNamed = shop.incidents.size() == 1 && !page.problems.isEmpty() && isSubject(page.problems.get(0));
         shop.repair(fault);
         shop.usualFailures = 0;
-        Predicate<Problem> isAlarm =
-                it ->
-                        (it.affectsCalls() || it.kind().isAboutCalls())
-                                && !List.of(Shop.OPTIONAL, Shop.REPORTS).contains(it.subject());
+        Predicate<Problem> isAlarm = it -> (it.affectsCalls() || it.kind().isAboutCalls())
+                && !List.of(Shop.OPTIONAL, Shop.REPORTS).contains(it.subject());
         do {
-            watch(
-                    Duration.ofSeconds(30),
-                    () -> {
-                        if (wasNamed) {
-                            score(
-                                    Budget.REPAIR,
-                                    all ->
-                                            all.stream()
-                                                    .filter(isAlarm)
-                                                    .limit(1)
-                                                    .allMatch(it -> names(it, fault)));
-                        }
-                    });
-        } while (page.problems.stream().anyMatch(isAlarm)
-                && fault.wasActive(ALL_CLEAR.minus(SECOND), world.now()));
+            watch(Duration.ofSeconds(30), () -> {
+                if (wasNamed) {
+                    score(
+                            Budget.REPAIR,
+                            all -> all.stream().filter(isAlarm).limit(1).allMatch(it -> names(it, fault)));
+                }
+            });
+        } while (page.problems.stream().anyMatch(isAlarm) && fault.wasActive(ALL_CLEAR.minus(SECOND), world.now()));
         requireNone(isAlarm);
-        scores.forEach(
-                (version, score) -> {
-                    score.add(Budget.WRONG_FIGURE, wrongFigures.get(version));
-                    score.add(Budget.WRONG_TIME, wrongTimes.get(version));
-                });
+        scores.forEach((version, score) -> {
+            score.add(Budget.WRONG_FIGURE, wrongFigures.get(version));
+            score.add(Budget.WRONG_TIME, wrongTimes.get(version));
+        });
     }
 
     private void watchFirstMinute(Incident fault) {
         // The requests of an edge service count too.
-        long calls =
-                broken.pods.stream()
-                        .flatMap(it -> it.served.stream())
-                        .filter(it -> world.since(it.end()).compareTo(TIME_TO_NAME) <= 0)
-                        .count();
-        Budget budget =
-                fault.pods.isEmpty() && calls >= 2 * TIME_TO_NAME.toSeconds()
-                        ? budgetOf(fault.kind)
-                        : null;
+        long calls = broken.pods.stream()
+                .flatMap(it -> it.served.stream())
+                .filter(it -> world.since(it.end()).compareTo(TIME_TO_NAME) <= 0)
+                .count();
+        Budget budget = fault.pods.isEmpty() && calls >= 2 * TIME_TO_NAME.toSeconds() ? budgetOf(fault.kind) : null;
         Map<Sabotage, Duration> delays = new EnumMap<>(Sabotage.class);
-        watch(
-                TIME_TO_NAME,
-                () -> {
-                    checkTimes();
-                    scores.keySet().stream()
-                            .filter(
-                                    version ->
-                                            version.apply(page.problems).stream()
-                                                    .anyMatch(
-                                                            it ->
-                                                                    it.kind().isAboutCalls()
-                                                                            && isSubject(it)))
-                            .forEach(it -> delays.putIfAbsent(it, world.since(fault.began)));
-                });
+        watch(TIME_TO_NAME, () -> {
+            checkTimes();
+            scores.keySet().stream()
+                    .filter(version -> version.apply(page.problems).stream()
+                            .anyMatch(it -> it.kind().isAboutCalls() && isSubject(it)))
+                    .forEach(it -> delays.putIfAbsent(it, world.since(fault.began)));
+        });
 
         Predicate<List<Problem>> isFirst = all -> !all.isEmpty() && names(all.get(0), fault);
         boolean isOnlyFault = shop.incidents.size() == 1;
         if (budget != null) {
             Duration limit = budget == Budget.TOTAL_FAULT ? TIME_TO_TELL : TIME_TO_NAME;
-            scores.forEach(
-                    (version, score) -> {
-                        Duration delay = delays.getOrDefault(version, Duration.ofHours(1));
-                        score.addDelay(budget, delay.toSeconds());
-                        score.add(
-                                budget,
-                                delay.compareTo(limit) <= 0
-                                        ? null
-                                        : describe(delay + " " + texts(page.problems)));
-                    });
+            scores.forEach((version, score) -> {
+                Duration delay = delays.getOrDefault(version, Duration.ofHours(1));
+                score.addDelay(budget, delay.toSeconds());
+                score.add(budget, delay.compareTo(limit) <= 0 ? null : describe(delay + " " + texts(page.problems)));
+            });
             if (isOnlyFault) {
                 score(Budget.FIRST_ENTRY, isFirst);
             }
@@ -185,25 +143,17 @@ final class IncidentRun {
     private static @Nullable Budget budgetOf(Kind kind) {
         return switch (kind) {
             case ERRORS, HANGS -> Budget.TOTAL_FAULT;
-            case SOME_ERRORS,
-                    UNAUTHORIZED,
-                    SLOW,
-                    SLOWER,
-                    RATE_LIMIT,
-                    SURGE,
-                    RECURRING,
-                    SLOW_QUERY ->
-                    Budget.PARTIAL_FAULT;
+            case SOME_ERRORS, UNAUTHORIZED, SLOW, SLOWER, RATE_LIMIT, SURGE, RECURRING, SLOW_QUERY ->
+                Budget.PARTIAL_FAULT;
             default -> null;
         };
     }
 
     private void score(Budget budget, Predicate<List<Problem>> isRight) {
-        scores.forEach(
-                (version, score) -> {
-                    List<Problem> shown = version.apply(page.problems);
-                    score.add(budget, isRight.test(shown) ? null : describe(texts(shown)));
-                });
+        scores.forEach((version, score) -> {
+            List<Problem> shown = version.apply(page.problems);
+            score.add(budget, isRight.test(shown) ? null : describe(texts(shown)));
+        });
     }
 
     private static List<String> texts(List<Problem> problems) {
@@ -211,8 +161,7 @@ final class IncidentRun {
     }
 
     private String describe(Object shown) {
-        return "seed %d at %d s, %s: %s"
-                .formatted(world.seed, world.now().toSeconds(), shop.incidents, shown);
+        return "seed %d at %d s, %s: %s".formatted(world.seed, world.now().toSeconds(), shop.incidents, shown);
     }
 
     private void checkTimes() {
@@ -234,11 +183,8 @@ final class IncidentRun {
                 .forEach(it -> wrongFigures.putIfAbsent(Sabotage.NONE, describe(it)));
         for (Sabotage version : List.of(Sabotage.NONE, Sabotage.INFLATES_COUNTS)) {
             version.apply(surveyed.problems()).stream()
-                    .filter(
-                            it ->
-                                    !wrongFigures.containsKey(version)
-                                            && it.kind().isAboutCalls()
-                                            && !figures.areRight(it))
+                    .filter(it ->
+                            !wrongFigures.containsKey(version) && it.kind().isAboutCalls() && !figures.areRight(it))
                     .findAny()
                     .ifPresent(it -> wrongFigures.put(version, describe(it.text())));
         }
@@ -247,28 +193,19 @@ final class IncidentRun {
     private Incident breakSomething() {
         // The faults that have a budget of their own need more cases.
         boolean isAny = world.random.nextInt(3) > 0;
-        Kind kind =
-                world.pick(
-                        Stream.of(Kind.values())
-                                .filter(it -> isAny || it.isOfCaller() || budgetOf(it) != null)
-                                .toList());
+        Kind kind = world.pick(Stream.of(Kind.values())
+                .filter(it -> isAny || it.isOfCaller() || budgetOf(it) != null)
+                .toList());
         List<Pod> ready = broken.ready();
         boolean isOnePod = ready.size() > 1 && world.random.nextInt(4) == 0;
-        Incident fault =
-                shop.start(kind, broken, isOnePod ? List.of(world.pick(ready)) : List.of());
+        Incident fault = shop.start(kind, broken, isOnePod ? List.of(world.pick(ready)) : List.of());
 
         // People restart things during an outage, which must not change its time or its cause.
         Application restarted = world.pick(shop.applications);
-        boolean canRestart =
-                restarted != page.pod.application
-                        && (restarted != broken || !isOnePod && kind.compareTo(Kind.UNHEALTHY) < 0);
-        if (canRestart
-                && kind != Kind.GOSSIP_BLOCKED
-                && shop.site.hasRoom(6)
-                && world.random.nextInt(4) == 0) {
-            world.in(
-                    world.between(Duration.ofSeconds(10), Duration.ofSeconds(30)),
-                    () -> shop.rollOut(restarted));
+        boolean canRestart = restarted != page.pod.application
+                && (restarted != broken || !isOnePod && kind.compareTo(Kind.UNHEALTHY) < 0);
+        if (canRestart && kind != Kind.GOSSIP_BLOCKED && shop.site.hasRoom(6) && world.random.nextInt(4) == 0) {
+            world.in(world.between(Duration.ofSeconds(10), Duration.ofSeconds(30)), () -> shop.rollOut(restarted));
         }
         return fault;
     }
@@ -282,14 +219,9 @@ final class IncidentRun {
                     world.tell("the page says " + texts(page.problems));
                 }
                 for (Problem it : page.problems) {
-                    statements
-                            .refute(it)
-                            .filter(any -> !isAboutStoppingPod(it))
-                            .ifPresent(
-                                    why -> {
-                                        throw world.violation(
-                                                "False, because %s: %s".formatted(why, it));
-                                    });
+                    statements.refute(it).filter(any -> !isAboutStoppingPod(it)).ifPresent(why -> {
+                        throw world.violation("False, because %s: %s".formatted(why, it));
+                    });
                 }
             }
             checkBusyCallers();
@@ -318,10 +250,8 @@ final class IncidentRun {
     private List<Attempt> calls(Application caller, Application service, Duration past) {
         return caller.pods.stream()
                 .filter(it -> it.process.isRunning() && page.canAsk(it))
-                .flatMap(
-                        it ->
-                                Statements.attemptsSince(it, service.name, world.now().minus(past))
-                                        .stream())
+                .flatMap(it ->
+                        Statements.attemptsSince(it, service.name, world.now().minus(past)).stream())
                 .toList();
     }
 
@@ -329,7 +259,8 @@ final class IncidentRun {
         for (Application caller : shop.applications) {
             for (Application service : shop.applications) {
                 List<Attempt> recent = calls(caller, service, TIME_TO_NAME);
-                long failed = recent.stream().filter(it -> it.failure() == fault).count();
+                long failed =
+                        recent.stream().filter(it -> it.failure() == fault).count();
                 if (failed >= 3 && 2 * failed > recent.size()) {
                     return true;
                 }
@@ -339,8 +270,7 @@ final class IncidentRun {
     }
 
     private boolean isSubject(Problem problem) {
-        return problem.subject().equals(broken.name)
-                || problem.subject().startsWith(broken.name + "-");
+        return problem.subject().equals(broken.name) || problem.subject().startsWith(broken.name + "-");
     }
 
     /** The only caller of a service cannot be told from it, so the entry may name either. */
@@ -357,19 +287,13 @@ final class IncidentRun {
      */
     private boolean isSoleCaller(Incident fault) {
         BiPredicate<Pod, String> hasCalled =
-                (pod, service) ->
-                        Statements.attemptsSince(pod, service, fault.began.plus(SECOND)).stream()
-                                .anyMatch(it -> !it.isRejected());
+                (pod, service) -> Statements.attemptsSince(pod, service, fault.began.plus(SECOND)).stream()
+                        .anyMatch(it -> !it.isRejected());
         return shop.applications.stream()
                 .map(it -> it.name)
                 .filter(service -> broken.pods.stream().anyMatch(it -> hasCalled.test(it, service)))
-                .noneMatch(
-                        service ->
-                                shop.pods.values().stream()
-                                        .anyMatch(
-                                                it ->
-                                                        !fault.breaks(it)
-                                                                && hasCalled.test(it, service)));
+                .noneMatch(service ->
+                        shop.pods.values().stream().anyMatch(it -> !fault.breaks(it) && hasCalled.test(it, service)));
     }
 
     /** Checks that the page tells of a caller that makes two calls a second, which all fail. */
@@ -382,20 +306,16 @@ final class IncidentRun {
                     failingSince.remove(route);
                     continue;
                 }
-                Duration since =
-                        failingSince.computeIfAbsent(
-                                route,
-                                any ->
-                                        recent.stream()
-                                                .map(Attempt::end)
-                                                .min(Comparator.naturalOrder())
-                                                .orElseThrow());
+                Duration since = failingSince.computeIfAbsent(
+                        route,
+                        any -> recent.stream()
+                                .map(Attempt::end)
+                                .min(Comparator.naturalOrder())
+                                .orElseThrow());
                 if (world.since(since).compareTo(TIME_TO_TELL) > 0) {
                     score(
                             Budget.UNTOLD,
-                            all ->
-                                    all.stream()
-                                            .anyMatch(it -> it.affected().contains(caller.name)));
+                            all -> all.stream().anyMatch(it -> it.affected().contains(caller.name)));
                 }
             }
         }

@@ -24,9 +24,6 @@ import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.sim.SimNode;
 import io.gossipdiscovery.sites.internal.link.ClusterNode;
 import io.gossipdiscovery.sites.internal.link.Scheduler;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,6 +34,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One process with a node. It connects the protocol, the catalog and the external instances as a
@@ -74,9 +72,7 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
         node = world.cluster.node(index);
         host = node.address().host();
         world.cluster.start(
-                index,
-                world.hasStartTimes ? NodeId.of(node.address(), now(), 0).generation() : 0,
-                instances);
+                index, world.hasStartTimes ? NodeId.of(node.address(), now(), 0).generation() : 0, instances);
         node.listen(driver);
         node.listen(new RunAfterChanges());
         driver.run(nanoTime());
@@ -99,9 +95,7 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
 
     /** Returns how a connection to one of the ports of this process ends. */
     Result port() {
-        return isAlive()
-                ? Result.ACCEPTED
-                : node.refusesConnections() ? Result.REFUSED : Result.NO_REPLY;
+        return isAlive() ? Result.ACCEPTED : node.refusesConnections() ? Result.REFUSED : Result.NO_REPLY;
     }
 
     void resume() {
@@ -123,12 +117,10 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
     }
 
     void every(long millis, Runnable task) {
-        schedule(
-                millis,
-                () -> {
-                    task.run();
-                    every(millis, task);
-                });
+        schedule(millis, () -> {
+            task.run();
+            every(millis, task);
+        });
     }
 
     /**
@@ -199,31 +191,19 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
     public void start(PortCheckScheduler.Check check) {
         String to = check.target().host();
         if (check instanceof PortCheckScheduler.InstanceCheck it) {
-            probe(
-                    to,
-                    PortCheckScheduler.TIMEOUT,
-                    result -> {
-                        if (result == Result.ACCEPTED) {
-                            acceptedChecks.merge(to, 1, Integer::sum);
-                        }
-                        driver.checked(it, result, nanoTime());
-                        runSoon();
-                    });
+            probe(to, PortCheckScheduler.TIMEOUT, result -> {
+                if (result == Result.ACCEPTED) {
+                    acceptedChecks.merge(to, 1, Integer::sum);
+                }
+                driver.checked(it, result, nanoTime());
+                runSoon();
+            });
         } else if (check instanceof PortCheckScheduler.BalancerCheck it) {
-            connect(
-                    to,
-                    TcpProbe.USUAL_TIMEOUT,
-                    result -> {
-                        it.source()
-                                .balancer()
-                                .checked(
-                                        it.request(),
-                                        SimCaller.failureOf(result),
-                                        it.startNanos(),
-                                        nanoTime());
-                        driver.checked(it, result == Result.ACCEPTED);
-                        runSoon();
-                    });
+            connect(to, TcpProbe.USUAL_TIMEOUT, result -> {
+                it.source().balancer().checked(it.request(), SimCaller.failureOf(result), it.startNanos(), nanoTime());
+                driver.checked(it, result == Result.ACCEPTED);
+                runSoon();
+            });
         }
     }
 
@@ -241,15 +221,10 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
     private void announceIf(boolean isChanged) {
         if (isChanged && !isAnnouncing) {
             isAnnouncing = true;
-            schedule(
-                    0,
-                    () -> {
-                        isAnnouncing = false;
-                        world.cluster.setExternal(
-                                index,
-                                List.copyOf(registered.records()),
-                                List.copyOf(links.values()));
-                    });
+            schedule(0, () -> {
+                isAnnouncing = false;
+                world.cluster.setExternal(index, List.copyOf(registered.records()), List.copyOf(links.values()));
+            });
         }
     }
 
@@ -266,21 +241,18 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
     @Override
     public Subscription schedule(long millis, Runnable task) {
         boolean[] isCancelled = {false};
-        Runnable unlessCancelled =
-                () -> {
-                    if (!isCancelled[0]) {
-                        task.run();
-                    }
-                };
-        world.in(
-                Duration.ofMillis(millis),
-                () -> {
-                    if (isRunning()) {
-                        unlessCancelled.run();
-                    } else if (isAlive()) {
-                        missed.add(unlessCancelled);
-                    }
-                });
+        Runnable unlessCancelled = () -> {
+            if (!isCancelled[0]) {
+                task.run();
+            }
+        };
+        world.in(Duration.ofMillis(millis), () -> {
+            if (isRunning()) {
+                unlessCancelled.run();
+            } else if (isAlive()) {
+                missed.add(unlessCancelled);
+            }
+        });
         return () -> isCancelled[0] = true;
     }
 

@@ -8,7 +8,6 @@ import io.gossipdiscovery.internal.report.diagnosis.Diagnoser;
 import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.internal.report.metrics.CallGraph;
 import io.gossipdiscovery.model.Member;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,28 +45,18 @@ final class OpenPage {
         if (fetch.isPending(node.nanoTime())) {
             return false;
         }
-        Diagnosis diagnosis =
-                Diagnoser.diagnose(
-                        node.members(),
-                        node.catalog(),
-                        pod.history.observations(),
-                        null,
-                        false,
-                        fetch.now());
-        problems =
-                throughBytes(new ReadOnlyRequest.Diagnose(), Optional.of(diagnosis))
-                        .orElseThrow()
-                        .problems();
+        Diagnosis diagnosis = Diagnoser.diagnose(
+                node.members(), node.catalog(), pod.history.observations(), null, false, fetch.now());
+        problems = throughBytes(new ReadOnlyRequest.Diagnose(), Optional.of(diagnosis))
+                .orElseThrow()
+                .problems();
         return true;
     }
 
     boolean canAsk(Pod other) {
         return other == pod
                 || other.process.isRunning()
-                        && shop.world
-                                .cluster
-                                .network()
-                                .isOpen(pod.process.index, other.process.index);
+                        && shop.world.cluster.network().isOpen(pod.process.index, other.process.index);
     }
 
     private CompletableFuture<Diagnosis> survey() {
@@ -77,7 +66,8 @@ final class OpenPage {
         List<Pod> answered = new ArrayList<>();
         Duration time = World.ROUND_TRIP;
         for (Member member : survey.toAsk()) {
-            Pod asked = Objects.requireNonNull(shop.pods.get(member.id().address().host()));
+            Pod asked =
+                    Objects.requireNonNull(shop.pods.get(member.id().address().host()));
             if (canAsk(asked)) {
                 answered.add(asked);
                 byte[] report = asked.calls.answer(survey.phase(), node.nanoTime());

@@ -16,9 +16,6 @@ import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.system.Application.Dependency;
 import io.gossipdiscovery.system.Application.Endpoint;
 import io.gossipdiscovery.system.Incident.Kind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** One process of an {@link Application}. It serves requests, and calls through real balancers. */
 final class Pod {
@@ -75,11 +73,7 @@ final class Pod {
      * @param isRejected whether a circuit breaker has kept it from the load balancer
      */
     record Attempt(
-            Duration start,
-            Duration end,
-            @Nullable Incident failure,
-            boolean isRejected,
-            boolean isClientError) {
+            Duration start, Duration end, @Nullable Incident failure, boolean isRejected, boolean isClientError) {
 
         boolean isError() {
             return failure != null && !isClientError;
@@ -153,10 +147,7 @@ final class Pod {
     /** Makes a call outside any request, as a scheduled job does. */
     void callInBackground(Endpoint target) {
         clients.computeIfAbsent(target.owner(), Client::new)
-                .call(
-                        new Dependency(target, Duration.ZERO, 0, Duration.ZERO, true),
-                        List.of(),
-                        failure -> {});
+                .call(new Dependency(target, Duration.ZERO, 0, Duration.ZERO, true), List.of(), failure -> {});
     }
 
     /** Breaks the connections of the running requests, as the end of the process does. */
@@ -190,33 +181,22 @@ final class Pod {
     void serve(Endpoint endpoint, boolean isNotFound, Reply reply) {
         Request request = new Request(counted(isNotFound, reply));
         open.add(request);
-        Reply done =
-                failure -> {
-                    open.remove(request);
-                    request.accept(failure);
-                    busyThreads--;
-                    if (!queue.isEmpty()) {
-                        queue.remove().run();
-                    }
-                };
-        Runnable work =
-                () -> {
-                    busyThreads++;
-                    if (shop.usesDatabaseFirst) {
-                        useDatabase(
-                                endpoint,
-                                failure ->
-                                        continueIf(
-                                                failure, done, () -> callAll(endpoint, 0, done)));
-                    } else {
-                        callAll(
-                                endpoint,
-                                0,
-                                failure ->
-                                        continueIf(
-                                                failure, done, () -> useDatabase(endpoint, done)));
-                    }
-                };
+        Reply done = failure -> {
+            open.remove(request);
+            request.accept(failure);
+            busyThreads--;
+            if (!queue.isEmpty()) {
+                queue.remove().run();
+            }
+        };
+        Runnable work = () -> {
+            busyThreads++;
+            if (shop.usesDatabaseFirst) {
+                useDatabase(endpoint, failure -> continueIf(failure, done, () -> callAll(endpoint, 0, done)));
+            } else {
+                callAll(endpoint, 0, failure -> continueIf(failure, done, () -> useDatabase(endpoint, done)));
+            }
+        };
         if (busyThreads < application.threads) {
             work.run();
         } else if (queue.size() < application.threads) {
@@ -236,9 +216,7 @@ final class Pod {
     }
 
     private void useDatabase(Endpoint endpoint, Reply done) {
-        Duration usual =
-                Duration.ofMillis(
-                        world.random.nextInt(5, 40) + (shop.isAlwaysSlow(endpoint) ? 10_000 : 0));
+        Duration usual = Duration.ofMillis(world.random.nextInt(5, 40) + (shop.isAlwaysSlow(endpoint) ? 10_000 : 0));
         for (Incident it : shop.incidents) {
             if (!it.breaks(this)) {
                 continue;
@@ -250,8 +228,7 @@ final class Pod {
                     || it.kind == Kind.RECURRING && world.since(it.began).toSeconds() % 10 < 2
                     || it.kind == Kind.SOME_ERRORS && world.random.nextInt(5) == 0
                     || it.kind == Kind.MOSTLY_ERRORS && world.random.nextInt(4) > 0
-                    || it.kind == Kind.BROKEN_ENDPOINT
-                            && endpoint == application.endpoints.get(0)) {
+                    || it.kind == Kind.BROKEN_ENDPOINT && endpoint == application.endpoints.get(0)) {
                 in(usual, () -> done.accept(it));
                 return;
             }
@@ -281,13 +258,11 @@ final class Pod {
 
     /** Runs a task later, unless the process is killed. A stopping one finishes its requests. */
     private void in(Duration delay, Runnable task) {
-        world.in(
-                delay,
-                () -> {
-                    if (program.isRunning() || program.isStopping) {
-                        task.run();
-                    }
-                });
+        world.in(delay, () -> {
+            if (program.isRunning() || program.isStopping) {
+                task.run();
+            }
+        });
     }
 
     private void callAll(Endpoint endpoint, int index, Reply done) {
@@ -297,21 +272,14 @@ final class Pod {
         }
         Dependency dependency = endpoint.calls().get(index);
         CircuitBreaker breaker = breakers.computeIfAbsent(dependency, CircuitBreaker::new);
-        Reply next =
-                failure ->
-                        continueIf(
-                                dependency.isTolerated() ? null : failure,
-                                done,
-                                () -> callAll(endpoint, index + 1, done));
+        Reply next = failure ->
+                continueIf(dependency.isTolerated() ? null : failure, done, () -> callAll(endpoint, index + 1, done));
         Client client = clients.computeIfAbsent(dependency.target().owner(), Client::new);
         if (breaker.allows(world.now())) {
-            client.call(
-                    dependency,
-                    List.of(),
-                    failure -> {
-                        breaker.ended(failure, world.now());
-                        next.accept(failure);
-                    });
+            client.call(dependency, List.of(), failure -> {
+                breaker.ended(failure, world.now());
+                next.accept(failure);
+            });
         } else {
             client.log.add(new Attempt(world.now(), world.now(), breaker.cause, true, false));
             in(World.ROUND_TRIP, () -> next.accept(breaker.cause));
@@ -324,11 +292,7 @@ final class Pod {
         final List<Duration> running = new ArrayList<>();
         private final Application callee;
         private final Balancer<Target> balancer =
-                new Balancer<>(
-                        it -> it,
-                        world.random.split()::nextDouble,
-                        Balancer.DEFAULT_EJECTION_TIME,
-                        true);
+                new Balancer<>(it -> it, world.random.split()::nextDouble, Balancer.DEFAULT_EJECTION_TIME, true);
         private @Nullable Selection selection;
         private boolean usesFallback;
 
@@ -336,12 +300,7 @@ final class Pod {
             this.callee = callee;
             attempts.put(callee.name, log);
             process.balancers()
-                    .add(
-                            new NamedBalancer(
-                                    callee.name,
-                                    balancer,
-                                    (check, failure) -> true,
-                                    () -> usesFallback));
+                    .add(new NamedBalancer(callee.name, balancer, (check, failure) -> true, () -> usesFallback));
         }
 
         void call(Dependency dependency, List<Target> tried, Reply reply) {
@@ -355,62 +314,42 @@ final class Pod {
             }
             Call<Target> call = balancer.start(target, start.toNanos());
             running.add(start);
-            Incident own =
-                    shop.incidents.stream()
-                            .filter(it -> it.kind.isOfCaller() && it.breaks(Pod.this))
-                            .findAny()
-                            .orElse(null);
+            Incident own = shop.incidents.stream()
+                    .filter(it -> it.kind.isOfCaller() && it.breaks(Pod.this))
+                    .findAny()
+                    .orElse(null);
             Pod server = target.equals(FALLBACK) ? anyReady() : shop.pods.get(target.host());
-            Result port =
-                    server == null
-                            ? Result.REFUSED
-                            : world.connect(process.host, server.process.host);
+            Result port = server == null ? Result.REFUSED : world.connect(process.host, server.process.host);
             if (server == null || port != Result.ACCEPTED) {
                 Incident cause = own != null ? own : shop.causeIn(callee);
-                in(
-                        port == Result.NO_REPLY ? CONNECT_TIMEOUT : World.ROUND_TRIP,
-                        () -> {
-                            call.end(SimCaller.failureOf(port).orElseThrow(), process.nanoTime());
-                            usesFallback = false;
-                            running.remove(start);
-                            log.add(new Attempt(start, world.now(), cause, false, false));
-                            if (process.isRunning()) {
-                                process.startChecks();
-                            }
-                            if (tried.isEmpty()) {
-                                call(dependency, List.of(target), reply);
-                            } else {
-                                reply.accept(cause);
-                            }
-                        });
+                in(port == Result.NO_REPLY ? CONNECT_TIMEOUT : World.ROUND_TRIP, () -> {
+                    call.end(SimCaller.failureOf(port).orElseThrow(), process.nanoTime());
+                    usesFallback = false;
+                    running.remove(start);
+                    log.add(new Attempt(start, world.now(), cause, false, false));
+                    if (process.isRunning()) {
+                        process.startChecks();
+                    }
+                    if (tried.isEmpty()) {
+                        call(dependency, List.of(target), reply);
+                    } else {
+                        reply.accept(cause);
+                    }
+                });
                 return;
             }
             boolean isNotFound = world.random.nextDouble() < callee.notFound;
-            Request request =
-                    new Request(
-                            failure -> {
-                                boolean isTimeout =
-                                        !dependency.timeout().isZero()
-                                                && world.since(start)
-                                                                .compareTo(dependency.timeout())
-                                                        >= 0;
-                                Outcome outcome =
-                                        isTimeout
-                                                ? Outcome.TIMEOUT
-                                                : Outcome.ofHttpStatus(
-                                                        server.statusOf(failure, isNotFound));
-                                call.end(outcome, process.nanoTime());
-                                usesFallback = !isTimeout && target.equals(FALLBACK);
-                                running.remove(start);
-                                log.add(
-                                        new Attempt(
-                                                start,
-                                                world.now(),
-                                                failure,
-                                                false,
-                                                outcome == Outcome.CLIENT_ERROR));
-                                reply.accept(failure);
-                            });
+            Request request = new Request(failure -> {
+                boolean isTimeout =
+                        !dependency.timeout().isZero() && world.since(start).compareTo(dependency.timeout()) >= 0;
+                Outcome outcome =
+                        isTimeout ? Outcome.TIMEOUT : Outcome.ofHttpStatus(server.statusOf(failure, isNotFound));
+                call.end(outcome, process.nanoTime());
+                usesFallback = !isTimeout && target.equals(FALLBACK);
+                running.remove(start);
+                log.add(new Attempt(start, world.now(), failure, false, outcome == Outcome.CLIENT_ERROR));
+                reply.accept(failure);
+            });
             if (!dependency.timeout().isZero()) {
                 in(dependency.timeout(), () -> request.accept(shop.causeOfDelays()));
             }
@@ -435,9 +374,8 @@ final class Pod {
                 selection = latest;
                 List<Candidate<Target>> all = new ArrayList<>(latest.candidates(Target::of));
                 if (shop.hasFallback) {
-                    all.add(
-                            Candidate.of(FALLBACK, Priority.LAST_RESORT)
-                                    .withPriority(Priority.LAST_RESORT, Integer.MAX_VALUE));
+                    all.add(Candidate.of(FALLBACK, Priority.LAST_RESORT)
+                            .withPriority(Priority.LAST_RESORT, Integer.MAX_VALUE));
                 }
                 balancer.update(all, process.nanoTime());
             }

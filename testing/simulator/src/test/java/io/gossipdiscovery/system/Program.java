@@ -3,12 +3,10 @@ package io.gossipdiscovery.system;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A program that listens on the port of an instance. Each has a machine of its own. */
 final class Program {
@@ -24,10 +22,12 @@ final class Program {
     boolean isStopping;
 
     /** When it has ended, or null while it runs. */
-    @Nullable Duration endedAt;
+    @Nullable
+    Duration endedAt;
 
     /** When another program has opened its port, or null if none has. */
-    @Nullable Duration reusedAt;
+    @Nullable
+    Duration reusedAt;
 
     /** The hosts whose checks have found its port closed. */
     final Set<String> seenClosedBy = new HashSet<>();

@@ -5,7 +5,6 @@ import io.gossipdiscovery.internal.report.diagnosis.CallSurvey;
 import io.gossipdiscovery.internal.report.metrics.CallGraph.Edge;
 import io.gossipdiscovery.internal.report.metrics.CallReport;
 import io.gossipdiscovery.model.Member;
-
 import java.time.Duration;
 import java.util.Deque;
 import java.util.HashMap;
@@ -20,33 +19,27 @@ final class ReportedCalls {
 
     /** Checks the graph of a process, given the callers that would respond. */
     static void check(World world, NodeProcess asking, List<SimCaller> callers) {
-        CallSurvey survey =
-                new CallSurvey(asking.members(), asking.catalog(), any -> false, asking.now());
+        CallSurvey survey = new CallSurvey(asking.members(), asking.catalog(), any -> false, asking.now());
         Map<String, SimCaller> asked = new HashMap<>();
         for (Member member : survey.toAsk()) {
             survey.add(member, CallReport.EMPTY);
-            callers.forEach(
-                    caller -> {
-                        if (caller.process.self().equals(member.id())) {
-                            survey.add(
-                                    member,
-                                    caller.report(new ReadOnlyRequest.Calls(survey.phase())));
-                            asked.put(caller.process.host, caller);
-                        }
-                    });
+            callers.forEach(caller -> {
+                if (caller.process.self().equals(member.id())) {
+                    survey.add(member, caller.report(new ReadOnlyRequest.Calls(survey.phase())));
+                    asked.put(caller.process.host, caller);
+                }
+            });
         }
         List<Edge> edges = Objects.requireNonNull(survey.evaluate().callGraph()).edges();
         int made = asked.values().stream().mapToInt(it -> it.attempts.size()).sum();
         for (Edge edge : edges) {
             SimCaller caller = asked.get(edge.caller());
             if (caller == null || !matches(edge, caller)) {
-                throw world.violation(
-                        "%s shows %s, which does not match the calls".formatted(asking, edge));
+                throw world.violation("%s shows %s, which does not match the calls".formatted(asking, edge));
             }
         }
         if (edges.size() != made) {
-            throw world.violation(
-                    "%s shows %s, but there are %d edges".formatted(asking, edges, made));
+            throw world.violation("%s shows %s, but there are %d edges".formatted(asking, edges, made));
         }
     }
 
@@ -61,11 +54,9 @@ final class ReportedCalls {
                 && edge.lastMinute().calls()
                         <= times.stream().filter(it -> now - it < window).count()
                 && edge.lastMinute().calls()
-                        >= times.stream().filter(it -> now - it < window - 1_000_000_000).count()
-                && edge.lastCall()
-                        .equals(
-                                caller.process
-                                        .now()
-                                        .minusMillis((now - times.getLast()) / 1_000_000));
+                        >= times.stream()
+                                .filter(it -> now - it < window - 1_000_000_000)
+                                .count()
+                && edge.lastCall().equals(caller.process.now().minusMillis((now - times.getLast()) / 1_000_000));
     }
 }

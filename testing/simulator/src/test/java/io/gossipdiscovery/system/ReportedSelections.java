@@ -4,7 +4,6 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.report.answers.NodeSelections;
 import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
-
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -38,10 +37,8 @@ final class ReportedSelections {
         for (String name : names) {
             for (Catalog reported : List.of(whole, ask(node, Optional.of(name)))) {
                 if (!facts(reported, name).equals(facts(own, name))) {
-                    throw world.violation(
-                            "For %s, the command line sees %s, but %s has %s"
-                                    .formatted(
-                                            name, facts(reported, name), node, facts(own, name)));
+                    throw world.violation("For %s, the command line sees %s, but %s has %s"
+                            .formatted(name, facts(reported, name), node, facts(own, name)));
                 }
             }
         }
@@ -49,12 +46,12 @@ final class ReportedSelections {
 
     private static Catalog ask(NodeProcess node, Optional<String> service) {
         ReadOnlyRequest.Selections request =
-                (ReadOnlyRequest.Selections)
-                        ReadOnlyRequest.decode(new ReadOnlyRequest.Selections(service).encode())
-                                .orElseThrow();
-        NodeSelections answer =
-                NodeSelections.of(node.members(), node.catalog(), request.service());
-        return request.decodeResponse(request.encodeResponse(answer)).orElseThrow().catalog();
+                (ReadOnlyRequest.Selections) ReadOnlyRequest.decode(new ReadOnlyRequest.Selections(service).encode())
+                        .orElseThrow();
+        NodeSelections answer = NodeSelections.of(node.members(), node.catalog(), request.service());
+        return request.decodeResponse(request.encodeResponse(answer))
+                .orElseThrow()
+                .catalog();
     }
 
     private static List<Object> facts(Catalog catalog, String name) {

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.diagnostics.Problem;
-
 import java.util.List;
 
 /** A defect that is added to the diagnosis, to show that the check finds it. */
@@ -24,16 +23,11 @@ enum Sabotage {
         return switch (this) {
             case NEVER_NAMES_A_CALLER -> withSubject(it, it.services().get(0));
             case NAMES_THE_NEXT_SERVICE_UP ->
-                    it.affected().size() > 1 ? withSubject(it, it.affected().get(0)) : it;
+                it.affected().size() > 1 ? withSubject(it, it.affected().get(0)) : it;
             case INFLATES_COUNTS ->
-                    it.withDetail(
-                            it.detail()
-                                    .replaceFirst(
-                                            "That is (\\S+) of ([\\d,]*\\d)",
-                                            "That is $10 of $20"));
+                it.withDetail(it.detail().replaceFirst("That is (\\S+) of ([\\d,]*\\d)", "That is $10 of $20"));
             case IS_TWO_MINUTES_LATE ->
-                    it.about(
-                            it.services(), it.since() == null ? null : it.since().plusSeconds(120));
+                it.about(it.services(), it.since() == null ? null : it.since().plusSeconds(120));
             default -> it;
         };
     }

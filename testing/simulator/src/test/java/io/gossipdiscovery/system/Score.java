@@ -1,11 +1,10 @@
 package io.gossipdiscovery.system;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the cases and misses of each {@link Budget} over many runs. */
 final class Score {
@@ -33,36 +32,27 @@ final class Score {
     /** Returns the budgets that are exceeded by more than some standard deviations. */
     List<Budget> exceeded(int deviations) {
         return cases.keySet().stream()
-                .filter(
-                        it -> {
-                            double allowed = it.share * cases.get(it);
-                            return missesOf(it).size()
-                                    > allowed + deviations * Math.sqrt(allowed * (1 - it.share));
-                        })
+                .filter(it -> {
+                    double allowed = it.share * cases.get(it);
+                    return missesOf(it).size() > allowed + deviations * Math.sqrt(allowed * (1 - it.share));
+                })
                 .toList();
     }
 
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();
-        cases.forEach(
-                (budget, count) -> {
-                    int missed = missesOf(budget).size();
-                    text.append(
-                            "%n%6.2f %% (%d of %d): %s"
-                                    .formatted(100.0 * missed / count, missed, count, budget.miss));
-                    List<Long> sorted =
-                            delays.getOrDefault(budget, List.of()).stream().sorted().toList();
-                    if (!sorted.isEmpty()) {
-                        text.append(
-                                ". Median %d s, 95th percentile %d s"
-                                        .formatted(
-                                                sorted.get(sorted.size() / 2),
-                                                sorted.get(
-                                                        (int) Math.ceil(0.95 * sorted.size())
-                                                                - 1)));
-                    }
-                });
+        cases.forEach((budget, count) -> {
+            int missed = missesOf(budget).size();
+            text.append("%n%6.2f %% (%d of %d): %s".formatted(100.0 * missed / count, missed, count, budget.miss));
+            List<Long> sorted =
+                    delays.getOrDefault(budget, List.of()).stream().sorted().toList();
+            if (!sorted.isEmpty()) {
+                text.append(". Median %d s, 95th percentile %d s"
+                        .formatted(
+                                sorted.get(sorted.size() / 2), sorted.get((int) Math.ceil(0.95 * sorted.size()) - 1)));
+            }
+        });
         return text.toString();
     }
 }

@@ -5,7 +5,6 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.system.Application.Dependency;
 import io.gossipdiscovery.system.Application.Endpoint;
 import io.gossipdiscovery.system.Incident.Kind;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -54,9 +53,7 @@ final class Shop {
         usesDatabaseFirst = world.random.nextBoolean();
 
         // The fallback is a virtual address, which accepts the checks of a load balancer.
-        world.programs.put(
-                Pod.FALLBACK.host(),
-                new Program(site.name, "any", Pod.FALLBACK.host(), InstanceStatus.UP));
+        world.programs.put(Pod.FALLBACK.host(), new Program(site.name, "any", Pod.FALLBACK.host(), InstanceStatus.UP));
         NAMES.subList(0, world.random.nextInt(3, NAMES.size() + 1)).forEach(this::add);
         List<Endpoint> endpoints = connect();
         if (world.random.nextInt(3) == 0) {
@@ -64,17 +61,15 @@ final class Shop {
         }
         applications.forEach(it -> it.notFound = world.pick(List.of(0.0, 0.0, 0.05, 0.4)));
         double worstRoute = world.pick(List.of(0.0, 0.005, 0.02));
-        usualFailures =
-                worstRoute / endpoints.stream().mapToInt(Endpoint::requests).max().orElse(1);
+        usualFailures = worstRoute
+                / endpoints.stream().mapToInt(Endpoint::requests).max().orElse(1);
         world.tell("the share of the requests that fail anyway is " + usualFailures);
         for (Application it : applications) {
             IntStream.range(0, world.random.nextInt(1, 4)).forEach(any -> new Pod(this, it));
             it.endpoints.forEach(endpoint -> world.tell(endpoint + " calls " + endpoint.calls()));
         }
         for (Endpoint it : endpoints) {
-            if (endpoints.stream()
-                    .flatMap(other -> other.calls().stream())
-                    .noneMatch(call -> call.target() == it)) {
+            if (endpoints.stream().flatMap(other -> other.calls().stream()).noneMatch(call -> call.target() == it)) {
                 Duration pause = world.between(Duration.ofMillis(100), Duration.ofSeconds(5));
                 world.tell(it + " gets a request every " + pause.toMillis() + " ms");
                 world.in(STARTUP.multipliedBy(3), () -> sendRequests(it, pause));
@@ -93,19 +88,14 @@ final class Shop {
         }
         int size = world.random.nextInt(3, 30);
         Duration pause = world.between(Duration.ofSeconds(15), Duration.ofSeconds(90));
-        world.tell(
-                "%s asks for %d reports every %d s"
-                        .formatted(caller.owner(), size, pause.toSeconds()));
+        world.tell("%s asks for %d reports every %d s".formatted(caller.owner(), size, pause.toSeconds()));
         world.in(pause, () -> sendBatches(caller.owner(), slow, size, pause));
     }
 
     private void sendBatches(Application caller, Endpoint target, int size, Duration pause) {
         caller.ready().stream()
                 .limit(1)
-                .forEach(
-                        pod ->
-                                IntStream.range(0, size)
-                                        .forEach(any -> pod.callInBackground(target)));
+                .forEach(pod -> IntStream.range(0, size).forEach(any -> pod.callInBackground(target)));
         world.in(pause, () -> sendBatches(caller, target, size, pause));
     }
 
@@ -123,13 +113,11 @@ final class Shop {
      * Lets each endpoint call later ones. A late endpoint of an early application makes a cycle.
      */
     private List<Endpoint> connect() {
-        List<Endpoint> all =
-                new ArrayList<>(applications.stream().map(Application::addEndpoint).toList());
+        List<Endpoint> all = new ArrayList<>(
+                applications.stream().map(Application::addEndpoint).toList());
         for (Application it : applications) {
             if (world.random.nextInt(3) == 0) {
-                all.add(
-                        world.random.nextInt(all.indexOf(it.endpoints.get(0)) + 1, all.size() + 1),
-                        it.addEndpoint());
+                all.add(world.random.nextInt(all.indexOf(it.endpoints.get(0)) + 1, all.size() + 1), it.addEndpoint());
             }
         }
         for (int i = 0; i < all.size(); i++) {
@@ -143,8 +131,7 @@ final class Shop {
         }
         if (world.random.nextInt(3) == 0) {
             Endpoint optional = add(OPTIONAL).addEndpoint();
-            List.of(world.pick(all), world.pick(all))
-                    .forEach(it -> it.calls().add(dependency(optional, true)));
+            List.of(world.pick(all), world.pick(all)).forEach(it -> it.calls().add(dependency(optional, true)));
         }
         return all;
     }
@@ -162,18 +149,11 @@ final class Shop {
         List<Pod> ready = endpoint.owner().ready();
         int burst = world.random.nextInt(50) == 0 ? 8 : 1;
         for (int i = 0; i < burst && !ready.isEmpty(); i++) {
-            world.pick(ready)
-                    .serve(
-                            endpoint,
-                            world.random.nextDouble() < endpoint.owner().notFound,
-                            failure -> {});
+            world.pick(ready).serve(endpoint, world.random.nextDouble() < endpoint.owner().notFound, failure -> {});
         }
         long millis = (long) (pause.toMillis() * world.random.nextDouble(0.5, 1.5));
-        boolean isSurge =
-                incidents.stream().anyMatch(it -> it.kind == Kind.SURGE && it.ended == null);
-        world.in(
-                Duration.ofMillis(isSurge ? millis / 5 : millis),
-                () -> sendRequests(endpoint, pause));
+        boolean isSurge = incidents.stream().anyMatch(it -> it.kind == Kind.SURGE && it.ended == null);
+        world.in(Duration.ofMillis(isSurge ? millis / 5 : millis), () -> sendRequests(endpoint, pause));
     }
 
     Optional<Application> find(String name) {
@@ -232,11 +212,10 @@ final class Shop {
             }
         }
         if (kind == Kind.BLOCKED_CALLER) {
-            repairs.add(
-                    world.firewall.add(
-                            Firewall.Traffic.CALL,
-                            (from, to) -> incident.breaks(Objects.requireNonNull(pods.get(from))),
-                            Result.REFUSED));
+            repairs.add(world.firewall.add(
+                    Firewall.Traffic.CALL,
+                    (from, to) -> incident.breaks(Objects.requireNonNull(pods.get(from))),
+                    Result.REFUSED));
         } else if (kind == Kind.GOSSIP_BLOCKED) {
             world.cluster
                     .network()

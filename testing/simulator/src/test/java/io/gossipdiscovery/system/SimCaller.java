@@ -14,7 +14,6 @@ import io.gossipdiscovery.internal.report.diagnosis.ProblemTracker;
 import io.gossipdiscovery.internal.report.metrics.CallReport;
 import io.gossipdiscovery.internal.report.metrics.LocalCalls;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
-
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -44,12 +43,11 @@ final class SimCaller {
         world = process.world;
         tracker = new ProblemTracker(process.balancers());
         for (String service : services) {
-            Balancer<CatalogEntry> balancer =
-                    new Balancer<>(
-                            it -> Target.of(it.instance()),
-                            world.random.split()::nextDouble,
-                            Balancer.DEFAULT_EJECTION_TIME,
-                            true);
+            Balancer<CatalogEntry> balancer = new Balancer<>(
+                    it -> Target.of(it.instance()),
+                    world.random.split()::nextDouble,
+                    Balancer.DEFAULT_EJECTION_TIME,
+                    true);
             balancers.put(service, balancer);
             process.balancers().add(new PortCheckScheduler.NamedBalancer(service, balancer));
         }
@@ -88,8 +86,7 @@ final class SimCaller {
         return reached.isPresent() || tried.isEmpty() ? reached : attempt(service, balancer, tried);
     }
 
-    private Optional<Program> attempt(
-            String service, Balancer<CatalogEntry> balancer, List<Target> tried) {
+    private Optional<Program> attempt(String service, Balancer<CatalogEntry> balancer, List<Target> tried) {
         long now = process.nanoTime();
         Deque<Long> times = attempts.computeIfAbsent(service, any -> new ArrayDeque<>());
         times.removeIf(it -> now - it > Duration.ofMinutes(1).toNanos());
@@ -101,8 +98,7 @@ final class SimCaller {
             return Optional.empty();
         }
         Program program = world.program(call.instance().instance().host());
-        Optional<ConnectionFailure> failure =
-                failureOf(world.connect(process.host, program.host()));
+        Optional<ConnectionFailure> failure = failureOf(world.connect(process.host, program.host()));
         tried.add(Target.of(program.instance));
         failure.ifPresentOrElse(it -> call.end(it, now), () -> call.end(outcomeOf(program), now));
         if (failure.isPresent()) {

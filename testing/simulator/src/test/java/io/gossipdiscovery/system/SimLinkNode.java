@@ -15,14 +15,12 @@ import io.gossipdiscovery.sites.internal.link.PollFailure;
 import io.gossipdiscovery.sites.internal.link.SiteSettings;
 import io.gossipdiscovery.sites.internal.link.SiteWeight;
 import io.netty.util.NetUtil;
-
-import org.jspecify.annotations.Nullable;
-
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A link node, whose polls travel through the model's DNS and firewall in place of HTTP. */
 final class SimLinkNode implements LinkNetwork {
@@ -40,27 +38,25 @@ final class SimLinkNode implements LinkNetwork {
         this.process = process;
         world = process.world;
         startedAt = world.now();
-        LinkContext context =
-                new LinkContext(
-                        process,
-                        settings,
-                        new SiteWeight(settings.weightFile()),
-                        process,
-                        this,
-                        world.random.split(),
-                        new LinkCounters());
-        List<LinkKeys> keys =
-                settings.links().stream().map(it -> new LinkKeys(settings.name(), it)).toList();
+        LinkContext context = new LinkContext(
+                process,
+                settings,
+                new SiteWeight(settings.weightFile()),
+                process,
+                this,
+                world.random.split(),
+                new LinkCounters());
+        List<LinkKeys> keys = settings.links().stream()
+                .map(it -> new LinkKeys(settings.name(), it))
+                .toList();
         exporter = new Exporter(context, keys);
         links = Link.of(context, keys);
         links.forEach(Link::announce);
         process.watch(exporter::catalogChanged);
-        process.every(
-                TICK_MILLIS,
-                () -> {
-                    exporter.tick(process.nanoTime());
-                    links.forEach(it -> it.tick(process.nanoTime()));
-                });
+        process.every(TICK_MILLIS, () -> {
+            exporter.tick(process.nanoTime());
+            links.forEach(it -> it.tick(process.nanoTime()));
+        });
     }
 
     /** Returns the URL under which the link nodes of a site listen. */
@@ -76,11 +72,10 @@ final class SimLinkNode implements LinkNetwork {
     @Override
     public void lookUp(String tenant, String host, Consumer<List<InetAddress>> listener) {
         SimSite site = Objects.requireNonNull(world.names.get(host.replace(".test", "")));
-        List<InetAddress> addresses =
-                site.linkNodes.stream()
-                        .filter(it -> it.process.isAlive() && world.dnsFaults == 0)
-                        .map(it -> NetUtil.createInetAddressFromIpAddressString(it.process.host))
-                        .toList();
+        List<InetAddress> addresses = site.linkNodes.stream()
+                .filter(it -> it.process.isAlive() && world.dnsFaults == 0)
+                .map(it -> NetUtil.createInetAddressFromIpAddressString(it.process.host))
+                .toList();
         process.schedule(1, () -> listener.accept(addresses));
     }
 
@@ -92,12 +87,11 @@ final class SimLinkNode implements LinkNetwork {
     @Override
     public Connection connection(String linkedSite, LinkNetwork.Target target) {
         String host = target.address().getAddress().getHostAddress();
-        SimLinkNode peer =
-                world.sites.values().stream()
-                        .flatMap(it -> it.linkNodes.stream())
-                        .filter(it -> it.process.host.equals(host))
-                        .findAny()
-                        .orElseThrow();
+        SimLinkNode peer = world.sites.values().stream()
+                .flatMap(it -> it.linkNodes.stream())
+                .filter(it -> it.process.host.equals(host))
+                .findAny()
+                .orElseThrow();
         return new SimConnection(target, peer);
     }
 
@@ -128,8 +122,7 @@ final class SimLinkNode implements LinkNetwork {
             listener = next;
             isReady = false;
             sentNanos = process.nanoTime();
-            Result passed =
-                    world.firewall.pass(Firewall.Traffic.LINK, process.host, peer.process.host);
+            Result passed = world.firewall.pass(Firewall.Traffic.LINK, process.host, peer.process.host);
             Result result = passed == Result.ACCEPTED ? peer.process.port() : passed;
             if (result == Result.REFUSED) {
                 process.schedule(2 * ONE_WAY_MILLIS, () -> fail(PollFailure.REFUSED));
@@ -148,17 +141,13 @@ final class SimLinkNode implements LinkNetwork {
 
         private void reply(@Nullable Response answer, @Nullable Throwable error) {
             if (error != null && !(error instanceof HttpStatusException)) {
-                world.in(
-                        Duration.ZERO,
-                        () -> {
-                            throw new AssertionError("The exporter has failed", error);
-                        });
+                world.in(Duration.ZERO, () -> {
+                    throw new AssertionError("The exporter has failed", error);
+                });
                 return;
             }
             Response response =
-                    error instanceof HttpStatusException refusal
-                            ? refusal.response()
-                            : Objects.requireNonNull(answer);
+                    error instanceof HttpStatusException refusal ? refusal.response() : Objects.requireNonNull(answer);
             process.schedule(ONE_WAY_MILLIS, () -> receive(response));
         }
 
@@ -167,10 +156,7 @@ final class SimLinkNode implements LinkNetwork {
             if (current != null && !checkTimeout(process.nanoTime())) {
                 listener = null;
                 isReady = true;
-                current.answered(
-                        response.status(),
-                        response.body(),
-                        Duration.ofNanos(process.nanoTime() - sentNanos));
+                current.answered(response.status(), response.body(), Duration.ofNanos(process.nanoTime() - sentNanos));
             }
         }
 

@@ -5,7 +5,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.sites.internal.link.SiteSettings;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -92,17 +91,14 @@ final class SimSite {
     }
 
     private NodeProcess start(List<Instance> instances) {
-        NodeProcess process =
-                new NodeProcess(world, firstMachine + processes.size(), instances, seeds());
+        NodeProcess process = new NodeProcess(world, firstMachine + processes.size(), instances, seeds());
         processes.add(process);
         if (hasSeedsInDns) {
-            process.every(
-                    SEED_LOOK_UP.toMillis(),
-                    () -> {
-                        if (world.dnsFaults == 0) {
-                            world.cluster.setSeeds(process.index, seeds());
-                        }
-                    });
+            process.every(SEED_LOOK_UP.toMillis(), () -> {
+                if (world.dnsFaults == 0) {
+                    world.cluster.setSeeds(process.index, seeds());
+                }
+            });
         }
         return process;
     }
@@ -112,9 +108,8 @@ final class SimSite {
     }
 
     NodeProcess startProvider(String service, InstanceStatus status) {
-        Program program =
-                newProgram(
-                        service, SimAddresses.of(firstMachine + processes.size()).host(), status);
+        Program program = newProgram(
+                service, SimAddresses.of(firstMachine + processes.size()).host(), status);
         NodeProcess process = start(List.of(program.instance));
         providers.put(process, program);
         return process;
@@ -145,10 +140,7 @@ final class SimSite {
         }
         agent.every(
                 AGENT_CHECK_MILLIS,
-                () ->
-                        external.stream()
-                                .filter(it -> !it.isRunning())
-                                .forEach(it -> giveUp(agent, it.instance)));
+                () -> external.stream().filter(it -> !it.isRunning()).forEach(it -> giveUp(agent, it.instance)));
         agents.add(agent);
     }
 
@@ -177,21 +169,16 @@ final class SimSite {
             link.put("site", site);
             link.put(
                     "key-file",
-                    world.keys.resolve(hasRightKey ? isHome ? site : name : "wrong").toString());
+                    world.keys
+                            .resolve(hasRightKey ? isHome ? site : name : "wrong")
+                            .toString());
             link.putAll(
                     isHome
-                            ? Map.of(
-                                    "url",
-                                    SimLinkNode.urlOf(site),
-                                    "import",
-                                    LEDGER,
-                                    "failover",
-                                    ORDERS)
+                            ? Map.of("url", SimLinkNode.urlOf(site), "import", LEDGER, "failover", ORDERS)
                             : Map.of("export", String.join(",", exports)));
             links.add(link);
         }
-        SiteSettings settings =
-                SiteSettings.parse(Map.of("name", name, "listen", "0.0.0.0:7950"), links);
+        SiteSettings settings = SiteSettings.parse(Map.of("name", name, "listen", "0.0.0.0:7950"), links);
         linkNodes.add(new SimLinkNode(start(List.of()), settings));
     }
 
@@ -216,25 +203,18 @@ final class SimSite {
         Program program = providers.get(process);
         if (program != null && process.isServing()) {
             program.isStopping = true;
-            world.cluster.setInstances(
-                    process.index, List.of(program.instance.withStatus(InstanceStatus.DRAINING)));
+            world.cluster.setInstances(process.index, List.of(program.instance.withStatus(InstanceStatus.DRAINING)));
         }
         process.schedule(
-                0,
-                () ->
-                        linkNodes.stream()
-                                .filter(it -> it.process == process)
-                                .forEach(SimLinkNode::stop));
-        process.schedule(
-                DRAIN.toMillis(),
-                () -> {
-                    if (program != null && program.isRunning()) {
-                        program.end(world.now(), false);
-                    }
-                    if (process.isServing()) {
-                        world.cluster.leave(process.index);
-                    }
-                });
+                0, () -> linkNodes.stream().filter(it -> it.process == process).forEach(SimLinkNode::stop));
+        process.schedule(DRAIN.toMillis(), () -> {
+            if (program != null && program.isRunning()) {
+                program.end(world.now(), false);
+            }
+            if (process.isServing()) {
+                world.cluster.leave(process.index);
+            }
+        });
     }
 
     /** Ends a process at once, with or without its machine. */

@@ -5,7 +5,6 @@ import io.gossipdiscovery.internal.balancer.CallSeries;
 import io.gossipdiscovery.internal.report.metrics.CallGraph;
 import io.gossipdiscovery.internal.report.metrics.CallGraph.ServiceMetrics;
 import io.gossipdiscovery.system.Pod.Attempt;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +21,8 @@ import java.util.stream.Stream;
  */
 final class StatedFigures {
 
-    private static final Pattern ENTRY =
-            Pattern.compile(
-                    "(?<percent>\\d+) % of the (recent )?(?<noun>calls|requests) (from (?<callers>.+?) )?to (?<service>\\S+) (?<verb>[^.]+?)((?<limit>\\d+) (?<unit>m?s))?\\. That is (?<bad>\\S+) of (?<all>[\\d,]*\\d).*");
+    private static final Pattern ENTRY = Pattern.compile(
+            "(?<percent>\\d+) % of the (recent )?(?<noun>calls|requests) (from (?<callers>.+?) )?to (?<service>\\S+) (?<verb>[^.]+?)((?<limit>\\d+) (?<unit>m?s))?\\. That is (?<bad>\\S+) of (?<all>[\\d,]*\\d).*");
 
     private static final Pattern OF_INSTANCES =
             Pattern.compile("(?<names>.+) fail\\w* (?<bad>\\S+) of (?<all>\\S+) requests, .*");
@@ -59,10 +57,9 @@ final class StatedFigures {
     }
 
     boolean areRight(ServiceMetrics stated) {
-        List<Attempt> all =
-                stated.source() == CallGraph.Source.CALLERS
-                        ? attempts(asked, stated.service())
-                        : served(instancesOf(stated.service()));
+        List<Attempt> all = stated.source() == CallGraph.Source.CALLERS
+                ? attempts(asked, stated.service())
+                : served(instancesOf(stated.service()));
         List<Attempt> failed = all.stream().filter(Attempt::isError).toList();
         List<Attempt> clientErrors = all.stream().filter(Attempt::isClientError).toList();
         return areRight(all, stated.lastMinute().calls(), stated.chart().calls())
@@ -86,7 +83,9 @@ final class StatedFigures {
             List<String> names = List.of(outliers.group("names").split(", | and "));
             return areCounted(
                     outliers,
-                    served(asked.stream().filter(it -> names.contains(it.toString())).toList()),
+                    served(asked.stream()
+                            .filter(it -> names.contains(it.toString()))
+                            .toList()),
                     Attempt::isError,
                     0);
         }
@@ -99,48 +98,31 @@ final class StatedFigures {
             return true; // the entry does not say whose calls it has counted
         }
         List<String> names = callers == null ? List.of() : List.of(callers.split(", | and "));
-        List<Pod> pods =
-                asked.stream()
-                        .filter(
-                                it ->
-                                        names.isEmpty()
-                                                || names.contains(it.application.name)
-                                                || names.contains(it.toString()))
-                        .toList();
+        List<Pod> pods = asked.stream()
+                .filter(it -> names.isEmpty() || names.contains(it.application.name) || names.contains(it.toString()))
+                .toList();
         String service = entry.group("service");
         boolean isServed = entry.group("noun").equals("requests");
-        List<Attempt> attempts =
-                new ArrayList<>(isServed ? served(instancesOf(service)) : attempts(pods, service));
-        long millis =
-                entry.group("limit") == null
-                        ? 0
-                        : number(entry, "limit") * (entry.group("unit").equals("s") ? 1000 : 1);
+        List<Attempt> attempts = new ArrayList<>(isServed ? served(instancesOf(service)) : attempts(pods, service));
+        long millis = entry.group("limit") == null
+                ? 0
+                : number(entry, "limit") * (entry.group("unit").equals("s") ? 1000 : 1);
         Predicate<Attempt> isBad = Attempt::isError;
         if (millis > 0) {
             if (isServed) {
                 instancesOf(service)
-                        .forEach(
-                                pod ->
-                                        pod.serving.forEach(
-                                                it ->
-                                                        attempts.add(
-                                                                new Attempt(
-                                                                        it, now, null, false,
-                                                                        false))));
+                        .forEach(pod ->
+                                pod.serving.forEach(it -> attempts.add(new Attempt(it, now, null, false, false))));
             } else {
                 pods.forEach(it -> attempts.addAll(it.running(service)));
             }
             attempts.removeIf(it -> it.duration().isZero());
             isBad = it -> it.duration().compareTo(Duration.ofMillis(millis)) > 0;
         } else if (entry.group("verb").contains("4xx")) {
-            attempts.removeIf(
-                    it -> isServed && it.isClientError() && it.failure() == null); // status 404
+            attempts.removeIf(it -> isServed && it.isClientError() && it.failure() == null); // status 404
             isBad = Attempt::isClientError;
         }
-        return Math.abs(
-                                number(entry, "percent")
-                                        - 100.0 * number(entry, "bad") / number(entry, "all"))
-                        <= 1
+        return Math.abs(number(entry, "percent") - 100.0 * number(entry, "bad") / number(entry, "all")) <= 1
                 && areCounted(entry, attempts, isBad, millis);
     }
 
@@ -156,21 +138,15 @@ final class StatedFigures {
         return pods.stream().flatMap(it -> it.served.stream()).toList();
     }
 
-    private boolean areCounted(
-            Matcher entry, List<Attempt> attempts, Predicate<Attempt> isBad, long slowMillis) {
+    private boolean areCounted(Matcher entry, List<Attempt> attempts, Predicate<Attempt> isBad, long slowMillis) {
         Function<Attempt, Duration> time = slowMillis > 0 ? Attempt::start : Attempt::end;
         Tally all = new Tally(attempts.stream().map(time));
         Tally bad = new Tally(attempts.stream().filter(isBad).map(time));
         long statedBad = number(entry, "bad");
         long statedAll = number(entry, "all");
         return IntStream.rangeClosed(0, (int) (slowMillis / 1000) + LAG)
-                .anyMatch(
-                        from ->
-                                IntStream.range(from + 1, CallSeries.SECONDS)
-                                        .anyMatch(
-                                                to ->
-                                                        all.has(statedAll, from, to)
-                                                                && bad.has(statedBad, from, to)));
+                .anyMatch(from -> IntStream.range(from + 1, CallSeries.SECONDS)
+                        .anyMatch(to -> all.has(statedAll, from, to) && bad.has(statedBad, from, to)));
     }
 
     private static List<Attempt> attempts(List<Pod> pods, String service) {

@@ -4,7 +4,6 @@ import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.system.Incident.Kind;
 import io.gossipdiscovery.system.Pod.Attempt;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,8 +31,7 @@ final class Statements {
      * the shares of calls.
      */
     Optional<String> refute(Problem problem) {
-        if (!isStatistical(problem)
-                && shop.incidents.stream().noneMatch(it -> explains(it, problem))) {
+        if (!isStatistical(problem) && shop.incidents.stream().noneMatch(it -> explains(it, problem))) {
             return Optional.of("no fault explains it");
         }
         return problem.affected().stream()
@@ -50,14 +48,9 @@ final class Statements {
         return since == null
                 || isAboutBatch(problem)
                 || shop.incidents.stream()
-                        .filter(
-                                it ->
-                                        !it.broken.name.equals(Shop.OPTIONAL)
-                                                || problem.services().contains(Shop.OPTIONAL))
-                        .anyMatch(
-                                it ->
-                                        Math.abs(since.toEpochMilli() - it.began.toMillis())
-                                                <= 60_000);
+                        .filter(it -> !it.broken.name.equals(Shop.OPTIONAL)
+                                || problem.services().contains(Shop.OPTIONAL))
+                        .anyMatch(it -> Math.abs(since.toEpochMilli() - it.began.toMillis()) <= 60_000);
     }
 
     /**
@@ -83,17 +76,14 @@ final class Statements {
         boolean isSilent = fault.kind == Kind.GOSSIP_BLOCKED || fault.kind == Kind.MACHINES_LOST;
         return switch (problem.kind()) {
             case NO_INSTANCE ->
-                    isOfSubject
-                            && isRecent
-                            && fault.pods.isEmpty()
-                            && (fault.kind.endsPods() || fault.kind == Kind.UNHEALTHY);
-            case LAST_RESORT ->
-                    isOfSubject
-                            && isRecent
-                            && fault.pods.isEmpty()
-                            && (isSilent || fault.kind.endsPods());
+                isOfSubject
+                        && isRecent
+                        && fault.pods.isEmpty()
+                        && (fault.kind.endsPods() || fault.kind == Kind.UNHEALTHY);
+            case LAST_RESORT -> isOfSubject && isRecent && fault.pods.isEmpty() && (isSilent || fault.kind.endsPods());
             case INSTANCES_LOST -> isOfSubject && isLost(fault, problem);
-            case INSTANCES_AVOIDED, FALLBACK -> hasDisturbed(fault, problem.services().get(0));
+            case INSTANCES_AVOIDED, FALLBACK ->
+                hasDisturbed(fault, problem.services().get(0));
             case CALLS_UNKNOWN -> isRecent && (isSilent || fault.kind.endsPods());
             case NODE_IMPAIRED, VIEWS_DIFFER, UDP_BLOCKED, TCP_BLOCKED -> isRecent && isSilent;
             default -> false;
@@ -102,16 +92,12 @@ final class Statements {
 
     private boolean isLost(Incident fault, Problem problem) {
         boolean isHit =
-                fault.pods.isEmpty()
-                        || problem.subject().equals(fault.broken.name)
-                        || names(problem, fault.pods);
+                fault.pods.isEmpty() || problem.subject().equals(fault.broken.name) || names(problem, fault.pods);
         return isHit
                 && switch (fault.kind) {
                     case KILLED -> true;
                     case MACHINES_LOST -> !problem.text().contains("crashed");
-                    case GOSSIP_BLOCKED ->
-                            !problem.text().contains("crashed")
-                                    && fault.wasActive(GOSSIP, world.now());
+                    case GOSSIP_BLOCKED -> !problem.text().contains("crashed") && fault.wasActive(GOSSIP, world.now());
                     case UNHEALTHY -> fault.wasActive(CACHE, world.now());
                     default -> false;
                 };
@@ -136,19 +122,11 @@ final class Statements {
 
     private static boolean hasHadBadCalls(Application application) {
         return application.pods.stream()
-                .flatMap(
-                        pod ->
-                                pod.attempts.entrySet().stream()
-                                        .flatMap(
-                                                it ->
-                                                        Stream.concat(
-                                                                it.getValue().stream(),
-                                                                pod.running(it.getKey()).stream())))
-                .anyMatch(
-                        it ->
-                                it.failure() != null
-                                        || it.isClientError()
-                                        || it.duration().toMillis() >= 250);
+                .flatMap(pod -> pod.attempts.entrySet().stream()
+                        .flatMap(it -> Stream.concat(it.getValue().stream(), pod.running(it.getKey()).stream())))
+                .anyMatch(it -> it.failure() != null
+                        || it.isClientError()
+                        || it.duration().toMillis() >= 250);
     }
 
     /**
@@ -158,9 +136,7 @@ final class Statements {
         return fault.broken.name.equals(service)
                 || shop.pods.values().stream()
                         .flatMap(it -> attemptsSince(it, service, fault.began).stream())
-                        .anyMatch(
-                                it ->
-                                        it.failure() == fault
-                                                || it.end().minus(it.start()).toSeconds() >= 1);
+                        .anyMatch(it -> it.failure() == fault
+                                || it.end().minus(it.start()).toSeconds() >= 1);
     }
 }

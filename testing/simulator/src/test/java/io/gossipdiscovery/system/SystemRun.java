@@ -5,7 +5,6 @@ import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.system.Faults.Scope;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,11 +76,10 @@ final class SystemRun {
         runFor(SECOND);
         SimSite site = Objects.requireNonNull(world.names.get("us"));
         List<NodeProcess> old = site.linkNodes.stream().map(it -> it.process).toList();
-        List<NodeProcess> hidden =
-                site.providers.entrySet().stream()
-                        .filter(it -> it.getValue().service().equals(SimSite.LEDGER))
-                        .map(Map.Entry::getKey)
-                        .toList();
+        List<NodeProcess> hidden = site.providers.entrySet().stream()
+                .filter(it -> it.getValue().service().equals(SimSite.LEDGER))
+                .map(Map.Entry::getKey)
+                .toList();
         old.forEach(it -> site.kill(it, false));
         faults.startPartition(hidden, LONGEST_SHORT_FAULT);
         runFor(LONGEST_SHORT_FAULT.dividedBy(2));
@@ -92,8 +90,7 @@ final class SystemRun {
                 .select(ServiceName.inSite(SimSite.LEDGER, "us"))
                 .entries()
                 .isEmpty()) {
-            throw world.violation(
-                    "No instance was lost, so the checks need no exception for this case");
+            throw world.violation("No instance was lost, so the checks need no exception for this case");
         }
         runFor(LONGEST_SHORT_FAULT);
         checks.checkHealed();
@@ -130,9 +127,8 @@ final class SystemRun {
             repeat(1, 2, () -> home.startLinkNode(true));
         }
         repeat(1, 2, () -> home.startCaller(called));
-        world.tell(
-                "eu has %s, of which %d are agents, and links to %s"
-                        .formatted(home.processes, home.agents.size(), home.linked));
+        world.tell("eu has %s, of which %d are agents, and links to %s"
+                .formatted(home.processes, home.agents.size(), home.linked));
     }
 
     private SimSite startOtherSite(String name, String cluster) {
@@ -141,13 +137,7 @@ final class SystemRun {
         repeat(1, 2, () -> site.startProvider(SimSite.ORDERS));
         repeat(1, 2, () -> site.startProvider(SimSite.LEDGER));
         repeat(1, 2, () -> site.startLinkNode(true));
-        world.tell(
-                cluster
-                        + " has "
-                        + site.processes
-                        + ", of which "
-                        + site.linkNodes.size()
-                        + " are link nodes");
+        world.tell(cluster + " has " + site.processes + ", of which " + site.linkNodes.size() + " are link nodes");
         return site;
     }
 
@@ -170,9 +160,7 @@ final class SystemRun {
         Duration end = world.now();
         for (int count = world.random.nextInt(4); count > 0; count--) {
             Duration duration =
-                    world.between(
-                            world.random.nextBoolean() ? SECOND : Duration.ofMinutes(2),
-                            LONGEST_SHORT_FAULT);
+                    world.between(world.random.nextBoolean() ? SECOND : Duration.ofMinutes(2), LONGEST_SHORT_FAULT);
             faults.startAny(duration);
             end = Collections.max(List.of(end, world.now().plus(duration)));
             runFor(world.between(SECOND, Duration.ofMinutes(1)));
@@ -188,8 +176,7 @@ final class SystemRun {
     /** Replaces all processes of a site one after the other, so that no original seed is left. */
     private void rollOut(SimSite site) {
         List<NodeProcess> old = site.alive();
-        if (!faults.canReplace(site, old.size())
-                || !faults.isCalm(Duration.ofMinutes(1), Scope.values())) {
+        if (!faults.canReplace(site, old.size()) || !faults.isCalm(Duration.ofMinutes(1), Scope.values())) {
             return;
         }
         world.tell("all processes of " + site.name + " are replaced: " + old);
@@ -223,12 +210,12 @@ final class SystemRun {
     /** Adds instances until they are most of the site, and switches their machine off. */
     private void switchOffMachine() {
         int count = home.alive().size() + 2;
-        if (!faults.canReplace(home, count)
-                || !faults.isCalm(Duration.ofMinutes(1), Scope.values())) {
+        if (!faults.canReplace(home, count) || !faults.isCalm(Duration.ofMinutes(1), Scope.values())) {
             return;
         }
-        List<NodeProcess> added =
-                Stream.generate(() -> home.startProvider(SimSite.ORDERS)).limit(count).toList();
+        List<NodeProcess> added = Stream.generate(() -> home.startProvider(SimSite.ORDERS))
+                .limit(count)
+                .toList();
         runFor(WARM_UP);
         world.tell("the machine of " + added + " is switched off");
         added.forEach(it -> home.kill(it, true));
@@ -243,8 +230,7 @@ final class SystemRun {
      * takes its address.
      */
     private void endAnInstance() {
-        SimSite site =
-                world.random.nextBoolean() ? home : world.pick(List.copyOf(world.names.values()));
+        SimSite site = world.random.nextBoolean() ? home : world.pick(List.copyOf(world.names.values()));
         int way = world.random.nextInt(3);
         List<Program> external = site.running(SimSite.LEGACY);
         if (external.size() > 1 && world.random.nextBoolean()) {

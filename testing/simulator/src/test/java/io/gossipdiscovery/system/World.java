@@ -4,7 +4,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.SimFailure;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -64,13 +63,12 @@ final class World {
         random = new SplittableRandom(seed);
         List<NodeConfig> configs =
                 CLUSTERS.stream().map(it -> NodeConfig.lan().cluster(it)).toList();
-        cluster =
-                SimCluster.of(CLUSTERS.size() * MACHINES)
-                        .seed(seed)
-                        .scenario("whole system")
-                        .config(node -> configs.get(node / MACHINES))
-                        .seeds(node -> siteOf(node).seeds())
-                        .build();
+        cluster = SimCluster.of(CLUSTERS.size() * MACHINES)
+                .seed(seed)
+                .scenario("whole system")
+                .config(node -> configs.get(node / MACHINES))
+                .seeds(node -> siteOf(node).seeds())
+                .build();
     }
 
     private SimSite siteOf(int node) {
@@ -91,8 +89,7 @@ final class World {
 
     /** Returns a duration between two bounds, with each order of magnitude equally likely. */
     Duration between(Duration shortest, Duration longest) {
-        double exponent =
-                random.nextDouble(Math.log(shortest.toMillis()), Math.log(longest.toMillis()));
+        double exponent = random.nextDouble(Math.log(shortest.toMillis()), Math.log(longest.toMillis()));
         return Duration.ofMillis((long) Math.exp(exponent));
     }
 
@@ -118,9 +115,7 @@ final class World {
 
     /** Returns whether a call from a host to an instance would succeed. */
     boolean serves(String from, Program program) {
-        return program.isRunning()
-                && !program.answersWithErrors
-                && connect(from, program.host()) == Result.ACCEPTED;
+        return program.isRunning() && !program.answersWithErrors && connect(from, program.host()) == Result.ACCEPTED;
     }
 
     void tell(String line) {

@@ -9,7 +9,6 @@ import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.sim.SwimProtocol;
-
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.BiConsumer;
@@ -48,38 +47,37 @@ record Release(WireVersions versions, boolean hasAdditions, boolean breaksRules)
             Outbox outbox,
             BiConsumer<Address, Integer> sent,
             SwimListener... listeners) {
-        Outbox rewriting =
-                new Outbox() {
-                    @Override
-                    public void sendUdp(Address to, ByteBuffer packet) {
-                        outbox.sendUdp(to, send(to, packet, config.get(PACKET_BYTES)));
-                    }
+        Outbox rewriting = new Outbox() {
+            @Override
+            public void sendUdp(Address to, ByteBuffer packet) {
+                outbox.sendUdp(to, send(to, packet, config.get(PACKET_BYTES)));
+            }
 
-                    @Override
-                    public void sendTcp(Address to, ByteBuffer packet) {
-                        outbox.sendTcp(to, send(to, packet, Integer.MAX_VALUE));
-                    }
+            @Override
+            public void sendTcp(Address to, ByteBuffer packet) {
+                outbox.sendTcp(to, send(to, packet, Integer.MAX_VALUE));
+            }
 
-                    @Override
-                    public void openLifeline(Address to, ByteBuffer packet) {
-                        outbox.openLifeline(to, send(to, packet, Integer.MAX_VALUE));
-                    }
+            @Override
+            public void openLifeline(Address to, ByteBuffer packet) {
+                outbox.openLifeline(to, send(to, packet, Integer.MAX_VALUE));
+            }
 
-                    @Override
-                    public void closeLifeline(Address to) {
-                        outbox.closeLifeline(to);
-                    }
+            @Override
+            public void closeLifeline(Address to) {
+                outbox.closeLifeline(to);
+            }
 
-                    private ByteBuffer send(Address to, ByteBuffer packet, int maxBytes) {
-                        int version = packet.get(VERSION_AT);
-                        sent.accept(to, version);
-                        if (!hasAdditions || version == WireVersions.NONE) {
-                            return packet;
-                        }
-                        ByteBuffer longer = rewrite(packet.duplicate());
-                        return longer.remaining() <= maxBytes ? longer : packet;
-                    }
-                };
+            private ByteBuffer send(Address to, ByteBuffer packet, int maxBytes) {
+                int version = packet.get(VERSION_AT);
+                sent.accept(to, version);
+                if (!hasAdditions || version == WireVersions.NONE) {
+                    return packet;
+                }
+                ByteBuffer longer = rewrite(packet.duplicate());
+                return longer.remaining() <= maxBytes ? longer : packet;
+            }
+        };
         return new SwimProtocol(self, config, versions, random, rewriting, listeners);
     }
 

@@ -15,9 +15,6 @@ import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SimSetup;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -25,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 /** Clusters in which this release meets invented later ones. */
 class UpgradeTest implements SwimListener {
@@ -65,8 +63,7 @@ class UpgradeTest implements SwimListener {
     @Test
     void aReleaseThatDropsTheOldVersionAtOnceIsNoticed() {
         SimCluster cluster = Scenario.formed(setup(NODES, 1));
-        assertThatThrownBy(() -> roll(cluster, Release.speaking(2, 2)))
-                .hasMessageContaining("did not hold");
+        assertThatThrownBy(() -> roll(cluster, Release.speaking(2, 2))).hasMessageContaining("did not hold");
         assertThat(conflicts).isNotEmpty();
     }
 
@@ -75,9 +72,7 @@ class UpgradeTest implements SwimListener {
     void aNodeKnowsTheVersionsOfMembersThatItHasNotTalkedTo() {
         int nodes = 60;
         for (int i = 0; i < nodes; i++) {
-            releases.put(
-                    SimAddresses.of(i),
-                    i % 2 == 0 ? Release.speaking(1, 2) : Release.speaking(2, 3));
+            releases.put(SimAddresses.of(i), i % 2 == 0 ? Release.speaking(1, 2) : Release.speaking(2, 3));
         }
         SimCluster cluster = Scenario.formed(setup(nodes, 1));
         lastVersions.clear();
@@ -110,21 +105,18 @@ class UpgradeTest implements SwimListener {
                 .seed(seed)
                 .scenario("upgrade")
                 .seeds(0, 1)
-                .protocol(
-                        (self, config, random, outbox, listener) ->
-                                release(self.address())
-                                        .create(
-                                                self,
-                                                config,
-                                                random,
-                                                outbox,
-                                                (to, version) -> {
-                                                    lastVersions.put(
-                                                            List.of(self.address(), to), version);
-                                                    notices += version == WireVersions.NONE ? 1 : 0;
-                                                },
-                                                listener,
-                                                this));
+                .protocol((self, config, random, outbox, listener) -> release(self.address())
+                        .create(
+                                self,
+                                config,
+                                random,
+                                outbox,
+                                (to, version) -> {
+                                    lastVersions.put(List.of(self.address(), to), version);
+                                    notices += version == WireVersions.NONE ? 1 : 0;
+                                },
+                                listener,
+                                this));
     }
 
     private Release release(Address node) {
@@ -168,16 +160,11 @@ class UpgradeTest implements SwimListener {
     private void assertHighestCommonVersions() {
         assertThat(lastVersions)
                 .isNotEmpty()
-                .allSatisfy(
-                        (pair, version) ->
-                                assertThat(version)
-                                        .as("version of %s", pair)
-                                        .isEqualTo(
-                                                Math.min(
-                                                        release(pair.get(0)).versions().highest(),
-                                                        release(pair.get(1))
-                                                                .versions()
-                                                                .highest())));
+                .allSatisfy((pair, version) -> assertThat(version)
+                        .as("version of %s", pair)
+                        .isEqualTo(Math.min(
+                                release(pair.get(0)).versions().highest(),
+                                release(pair.get(1)).versions().highest())));
     }
 
     @Override
@@ -191,8 +178,7 @@ class UpgradeTest implements SwimListener {
     }
 
     @Override
-    public void versionsConflict(
-            Address from, Address peer, WireVersions own, WireVersions theirs) {
+    public void versionsConflict(Address from, Address peer, WireVersions own, WireVersions theirs) {
         conflicts.add(peer + " speaks " + theirs + ", not " + own);
     }
 }

@@ -1,7 +1,13 @@
 package io.gossipdiscovery.bench.app;
 
 import jakarta.annotation.PreDestroy;
-
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -12,14 +18,6 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
-
-import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 
 /**
  * Calls a service at a rate that grows to a fixed one, and reports each call. Also reports which
@@ -79,11 +77,10 @@ class Caller {
         String ports;
         try {
             List<ServiceInstance> instances = discovery.getInstances(service);
-            ports =
-                    instances.stream()
-                            .map(instance -> Integer.toString(instance.getPort()))
-                            .sorted()
-                            .collect(Collectors.joining(","));
+            ports = instances.stream()
+                    .map(instance -> Integer.toString(instance.getPort()))
+                    .sorted()
+                    .collect(Collectors.joining(","));
         } catch (RuntimeException e) {
             // Some clients ask their server each time. The next attempt may succeed.
             System.err.println("Cannot list the instances: " + e);

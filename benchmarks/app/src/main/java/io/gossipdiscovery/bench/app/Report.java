@@ -12,10 +12,6 @@ final class Report {
 
     static void print(String what, Object... values) {
         System.out.println(
-                "@"
-                        + what
-                        + Arrays.stream(values)
-                                .map(value -> " " + value)
-                                .collect(Collectors.joining()));
+                "@" + what + Arrays.stream(values).map(value -> " " + value).collect(Collectors.joining()));
     }
 }

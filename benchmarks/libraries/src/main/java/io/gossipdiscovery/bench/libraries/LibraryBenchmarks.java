@@ -8,7 +8,6 @@ import io.gossipdiscovery.bench.libraries.report.Report;
 import io.gossipdiscovery.bench.libraries.report.Report.Row;
 import io.gossipdiscovery.bench.libraries.report.Result;
 import io.gossipdiscovery.network.Namespace;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -21,7 +20,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import javax.xml.parsers.ParserConfigurationException;
 
 /**
@@ -33,16 +31,15 @@ public final class LibraryBenchmarks {
     private static final int NODES_IN_CHARTS = 10;
 
     /** Hazelcast and JGroups advise these. */
-    private static final List<String> JVM_OPTIONS =
-            List.of(
-                    "-Djava.net.preferIPv4Stack=true",
-                    "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
-                    "--add-modules=java.se",
-                    "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
-                    "--add-opens=java.base/java.lang=ALL-UNNAMED",
-                    "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
-                    "--add-opens=java.management/sun.management=ALL-UNNAMED",
-                    "--add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED");
+    private static final List<String> JVM_OPTIONS = List.of(
+            "-Djava.net.preferIPv4Stack=true",
+            "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
+            "--add-modules=java.se",
+            "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
+            "--add-opens=java.base/java.lang=ALL-UNNAMED",
+            "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
+            "--add-opens=java.management/sun.management=ALL-UNNAMED",
+            "--add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED");
 
     private final Path directory;
     private final Path results;
@@ -84,11 +81,10 @@ public final class LibraryBenchmarks {
             command.addAll(List.of("-cp", System.getProperty("java.class.path")));
             command.addAll(List.of(MeasuringProcess.class.getName(), library.name(), nodes));
             command.addAll(names);
-            Process process =
-                    new ProcessBuilder(namespace.inside(command))
-                            .redirectError(
-                                    Redirect.appendTo(directory.resolve("errors.log").toFile()))
-                            .start();
+            Process process = new ProcessBuilder(namespace.inside(command))
+                    .redirectError(
+                            Redirect.appendTo(directory.resolve("errors.log").toFile()))
+                    .start();
             process.inputReader().lines().flatMap(l -> Result.parse(l).stream()).forEach(this::add);
             if (process.waitFor() != 0) {
                 System.out.println("Failed, see " + directory.resolve("errors.log"));
@@ -99,8 +95,7 @@ public final class LibraryBenchmarks {
     private void add(Result result) {
         System.out.println(result);
         try {
-            Files.writeString(
-                    results, result + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            Files.writeString(results, result + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -108,19 +103,16 @@ public final class LibraryBenchmarks {
 
     private void report() throws IOException, ParserConfigurationException {
         try (Stream<String> lines = Files.lines(results)) {
-            List<Result> all = lines.flatMap(line -> Result.parse(line).stream()).toList();
+            List<Result> all =
+                    lines.flatMap(line -> Result.parse(line).stream()).toList();
             Report report = new Report(all);
-            String tables =
-                    all.stream()
-                            .collect(
-                                    Collectors.groupingBy(
-                                            result -> result.nodes() == NODES_IN_CHARTS ? 0 : 1,
-                                            TreeMap::new,
-                                            Collectors.toList()))
-                            .values()
-                            .stream()
-                            .map(some -> new Report(some).toString())
-                            .collect(Collectors.joining("\n\n"));
+            String tables = all.stream()
+                    .collect(Collectors.groupingBy(
+                            result -> result.nodes() == NODES_IN_CHARTS ? 0 : 1, TreeMap::new, Collectors.toList()))
+                    .values()
+                    .stream()
+                    .map(some -> new Report(some).toString())
+                    .collect(Collectors.joining("\n\n"));
             System.out.println("\n" + tables);
             Files.writeString(directory.resolve("tables.md"), tables);
             Charts charts = new Charts(report);

@@ -1,17 +1,16 @@
 package io.gossipdiscovery.bench.zookeeper;
 
-import org.apache.zookeeper.server.ServerCnxnFactory;
-import org.apache.zookeeper.server.ZooKeeperServer;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.util.FileSystemUtils;
-
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
+import org.apache.zookeeper.server.ServerCnxnFactory;
+import org.apache.zookeeper.server.ZooKeeperServer;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.util.FileSystemUtils;
 
 /** Prints its port when it is ready. Ends with its standard input. */
 public final class ZooKeeperServerApplication {
@@ -30,10 +29,8 @@ public final class ZooKeeperServerApplication {
                 .run(args);
         File data = Files.createTempDirectory("zookeeper").toFile();
         try {
-            ServerCnxnFactory connections =
-                    ServerCnxnFactory.createFactory(
-                            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                            MAX_CONNECTIONS_PER_HOST);
+            ServerCnxnFactory connections = ServerCnxnFactory.createFactory(
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), MAX_CONNECTIONS_PER_HOST);
             connections.startup(new ZooKeeperServer(data, data, TICK_MILLIS));
             System.out.println("@ready " + System.nanoTime() + " " + connections.getLocalPort());
             System.in.transferTo(OutputStream.nullOutputStream());

@@ -2,7 +2,6 @@ package io.gossipdiscovery.bench.calls;
 
 import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,22 +17,18 @@ public record AppProcess(ChildProcess process, AppReport report) implements Auto
     }
 
     /** Starts the application that {@code jvmArguments} select. The name marks its output. */
-    public static AppProcess start(
-            String name, List<String> jvmArguments, List<String> properties) {
+    public static AppProcess start(String name, List<String> jvmArguments, List<String> properties) {
         List<String> command = new ArrayList<>(List.of(ChildProcess.java(), "-Xmx256m"));
         command.addAll(jvmArguments);
         command.addAll(List.of("--server.port=0", "--logging.level.root=error"));
         command.add("--spring.main.banner-mode=off");
         properties.forEach(property -> command.add("--" + property));
         AppReport report = new AppReport();
-        ChildProcess process =
-                ChildProcess.start(
-                        command,
-                        line -> {
-                            if (!report.add(line)) {
-                                System.err.println(name + ": " + line);
-                            }
-                        });
+        ChildProcess process = ChildProcess.start(command, line -> {
+            if (!report.add(line)) {
+                System.err.println(name + ": " + line);
+            }
+        });
         return new AppProcess(process, report);
     }
 
@@ -43,8 +38,7 @@ public record AppProcess(ChildProcess process, AppReport report) implements Auto
                 .map(module -> benchmarks.resolve(module + "/target/" + name + "-app.jar"))
                 .filter(Files::exists)
                 .findFirst()
-                .orElseThrow(
-                        () -> new IllegalStateException(name + "-app.jar: build it with -Pbench"));
+                .orElseThrow(() -> new IllegalStateException(name + "-app.jar: build it with -Pbench"));
     }
 
     /** Waits until the application is ready and returns the port of its web server. */

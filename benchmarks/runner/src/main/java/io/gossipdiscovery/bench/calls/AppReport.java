@@ -91,7 +91,9 @@ final class AppReport {
 
     /** Returns the calls that were due between two times. */
     synchronized List<Call> calls(long from, long to) {
-        return calls.stream().filter(call -> call.due() >= from && call.due() < to).toList();
+        return calls.stream()
+                .filter(call -> call.due() >= from && call.due() < to)
+                .toList();
     }
 
     /** Returns the first call that a provider answered. */

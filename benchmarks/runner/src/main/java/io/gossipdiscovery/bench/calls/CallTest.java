@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bench.calls;
 
 import io.gossipdiscovery.network.RealCluster;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,22 +38,22 @@ final class CallTest implements AutoCloseable {
         this.discovery = discovery;
         this.callsPerSecond = callsPerSecond;
         server = discovery.startServer();
-        properties = discovery.clientProperties(server.map(Discovery.Server::port).orElse(""));
+        properties =
+                discovery.clientProperties(server.map(Discovery.Server::port).orElse(""));
         for (int i = 0; i < providerCount; i++) {
             providers.add(start(SERVICE));
         }
         providers.forEach(AppProcess::port);
-        caller =
-                start(
-                        "caller",
-                        "bench.service=" + SERVICE,
-                        "bench.calls-per-second=" + callsPerSecond,
-                        // Eureka's client would bring one with at most 5 connections per instance.
-                        "spring.http.clients.imperative.factory=jdk",
-                        "spring.http.clients.connect-timeout=1s",
-                        "spring.http.clients.read-timeout=2s",
-                        "spring.cloud.loadbalancer.retry.enabled=false",
-                        "gossip.discovery.load-balancer.retry=true");
+        caller = start(
+                "caller",
+                "bench.service=" + SERVICE,
+                "bench.calls-per-second=" + callsPerSecond,
+                // Eureka's client would bring one with at most 5 connections per instance.
+                "spring.http.clients.imperative.factory=jdk",
+                "spring.http.clients.connect-timeout=1s",
+                "spring.http.clients.read-timeout=2s",
+                "spring.cloud.loadbalancer.retry.enabled=false",
+                "gossip.discovery.load-balancer.retry=true");
         caller.port();
         providers.forEach(this::awaitFirstCall);
         RealCluster.pause(WARM_UP);

@@ -29,15 +29,14 @@ public enum Discovery {
         return switch (this) {
             case GOSSIP -> Optional.empty();
             case EUREKA ->
-                    Optional.of(
-                            Server.start(
-                                    "eureka-server",
-                                    List.of(
-                                            "eureka.client.enabled=true",
-                                            "eureka.client.register-with-eureka=false",
-                                            "eureka.client.fetch-registry=false",
-                                            // The default peer is at localhost: the server itself.
-                                            "eureka.instance.hostname=localhost")));
+                Optional.of(Server.start(
+                        "eureka-server",
+                        List.of(
+                                "eureka.client.enabled=true",
+                                "eureka.client.register-with-eureka=false",
+                                "eureka.client.fetch-registry=false",
+                                // The default peer is at localhost: the server itself.
+                                "eureka.instance.hostname=localhost")));
             case ZOOKEEPER -> Optional.of(Server.start("zookeeper-server", List.of()));
             case CONSUL -> Optional.of(ConsulAgent.start());
         };
@@ -48,27 +47,25 @@ public enum Discovery {
         return switch (this) {
             case GOSSIP -> List.of("gossip.discovery.cluster=bench-" + UUID.randomUUID());
             case EUREKA ->
-                    List.of(
-                            "eureka.client.enabled=true",
-                            // Jersey is in the jar only for the server.
-                            "eureka.client.jersey.enabled=false",
-                            "eureka.client.service-url.defaultZone=http://127.0.0.1:"
-                                    + serverPort
-                                    + "/eureka/",
-                            // The default contains server.port, which is 0 for all instances.
-                            "eureka.instance.instance-id=${spring.application.name}:${random.uuid}");
+                List.of(
+                        "eureka.client.enabled=true",
+                        // Jersey is in the jar only for the server.
+                        "eureka.client.jersey.enabled=false",
+                        "eureka.client.service-url.defaultZone=http://127.0.0.1:" + serverPort + "/eureka/",
+                        // The default contains server.port, which is 0 for all instances.
+                        "eureka.instance.instance-id=${spring.application.name}:${random.uuid}");
             case ZOOKEEPER ->
-                    List.of(
-                            "spring.cloud.zookeeper.enabled=true",
-                            "spring.cloud.zookeeper.connect-string=127.0.0.1:" + serverPort);
+                List.of(
+                        "spring.cloud.zookeeper.enabled=true",
+                        "spring.cloud.zookeeper.connect-string=127.0.0.1:" + serverPort);
             case CONSUL ->
-                    List.of(
-                            "spring.cloud.consul.enabled=true",
-                            "spring.cloud.consul.port=" + serverPort,
-                            "spring.cloud.consul.discovery.hostname=127.0.0.1",
-                            "spring.cloud.consul.discovery.instance-id=app-${random.uuid}",
-                            // Otherwise, callers also get instances whose health check fails.
-                            "spring.cloud.consul.discovery.query-passing=true");
+                List.of(
+                        "spring.cloud.consul.enabled=true",
+                        "spring.cloud.consul.port=" + serverPort,
+                        "spring.cloud.consul.discovery.hostname=127.0.0.1",
+                        "spring.cloud.consul.discovery.instance-id=app-${random.uuid}",
+                        // Otherwise, callers also get instances whose health check fails.
+                        "spring.cloud.consul.discovery.query-passing=true");
         };
     }
 

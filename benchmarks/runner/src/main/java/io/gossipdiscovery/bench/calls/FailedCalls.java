@@ -5,7 +5,6 @@ import io.gossipdiscovery.bench.report.Durations;
 import io.gossipdiscovery.bench.report.Row;
 import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +27,7 @@ public record FailedCalls(Discovery discovery) implements Benchmark {
         return rows;
     }
 
-    private List<Row> end(
-            String fault, Consumer<ChildProcess> end, int providers, int callsPerSecond) {
+    private List<Row> end(String fault, Consumer<ChildProcess> end, int providers, int callsPerSecond) {
         List<CallResults> results = new ArrayList<>();
         Durations unlisted = new Durations();
         Durations firstCall = new Durations();
@@ -76,9 +74,7 @@ public record FailedCalls(Discovery discovery) implements Benchmark {
     private static Row row(String what, List<CallResults> results) {
         results.forEach(result -> System.out.println(what + ": " + result));
         String failed =
-                results.stream()
-                        .map(result -> Long.toString(result.failed()))
-                        .collect(Collectors.joining(" + "));
+                results.stream().map(result -> Long.toString(result.failed())).collect(Collectors.joining(" + "));
         return Row.of(
                 what + ": failed calls",
                 "%s of %,d",

@@ -3,7 +3,6 @@ package io.gossipdiscovery.bench.calls;
 import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Row;
 import io.gossipdiscovery.network.RealCluster;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,32 +28,22 @@ public final class IdleApplication implements Benchmark {
             List<String> settings = new ArrayList<>(Discovery.GOSSIP.clientProperties(""));
             // Use the timing of production. On loopback, a node would probe twice as often, and
             // search all default ports.
-            settings.addAll(
-                    List.of(
-                            "gossip.discovery.preset=lan",
-                            "gossip.discovery.seeds=127.0.0.1:7946"));
-            settings.add(
-                    "gossip.discovery.security.key=AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=");
-            List<List<AppProcess>> groups =
-                    List.of(
-                            start(Discovery.GOSSIP, settings),
-                            start(Discovery.GOSSIP, List.of("gossip.discovery.enabled=false")),
-                            start(
-                                    Discovery.EUREKA,
-                                    Discovery.EUREKA.clientProperties(server.port())),
-                            start(Discovery.EUREKA, List.of()));
+            settings.addAll(List.of("gossip.discovery.preset=lan", "gossip.discovery.seeds=127.0.0.1:7946"));
+            settings.add("gossip.discovery.security.key=AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=");
+            List<List<AppProcess>> groups = List.of(
+                    start(Discovery.GOSSIP, settings),
+                    start(Discovery.GOSSIP, List.of("gossip.discovery.enabled=false")),
+                    start(Discovery.EUREKA, Discovery.EUREKA.clientProperties(server.port())),
+                    start(Discovery.EUREKA, List.of()));
             all.forEach(AppProcess::port);
             RealCluster.pause(SETTLE_TIME);
-            double[] before = groups.stream().mapToDouble(IdleApplication::cpuMillis).toArray();
+            double[] before =
+                    groups.stream().mapToDouble(IdleApplication::cpuMillis).toArray();
             RealCluster.pause(TIME);
-            double[] rates =
-                    IntStream.range(0, before.length)
-                            .mapToDouble(
-                                    i -> (cpuMillis(groups.get(i)) - before[i]) / TIME.toSeconds())
-                            .toArray();
-            return List.of(
-                    row("the starter", rates[0], rates[1]),
-                    row("Eureka's client", rates[2], rates[3]));
+            double[] rates = IntStream.range(0, before.length)
+                    .mapToDouble(i -> (cpuMillis(groups.get(i)) - before[i]) / TIME.toSeconds())
+                    .toArray();
+            return List.of(row("the starter", rates[0], rates[1]), row("Eureka's client", rates[2], rates[3]));
         } finally {
             all.forEach(AppProcess::close);
             server.stop().run();
@@ -64,10 +53,9 @@ public final class IdleApplication implements Benchmark {
     private List<AppProcess> start(Discovery discovery, List<String> properties) {
         List<String> named = new ArrayList<>(properties);
         named.add("spring.application.name=provider");
-        List<AppProcess> started =
-                Stream.generate(() -> AppProcess.start(discovery.jar(), named))
-                        .limit(REPLICAS)
-                        .toList();
+        List<AppProcess> started = Stream.generate(() -> AppProcess.start(discovery.jar(), named))
+                .limit(REPLICAS)
+                .toList();
         all.addAll(started);
         return started;
     }
@@ -80,10 +68,6 @@ public final class IdleApplication implements Benchmark {
     }
 
     private static Row row(String client, double with, double without) {
-        return Row.of(
-                "idle CPU that " + client + " adds",
-                "%.1f ms a second, to %.1f",
-                with - without,
-                without);
+        return Row.of("idle CPU that " + client + " adds", "%.1f ms a second, to %.1f", with - without, without);
     }
 }

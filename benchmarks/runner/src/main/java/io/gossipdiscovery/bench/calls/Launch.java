@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bench.calls;
 
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,8 +25,7 @@ public enum Launch {
      *
      * @param properties Spring properties for the training run that creates the archive
      */
-    List<String> prepare(String name, List<String> properties)
-            throws IOException, InterruptedException {
+    List<String> prepare(String name, List<String> properties) throws IOException, InterruptedException {
         Path jar = this == ONE_JAR ? AppProcess.jar(name) : extract(name);
         if (this == ONE_JAR) {
             return List.of("-jar", jar.toString());

@@ -2,7 +2,6 @@ package io.gossipdiscovery.bench.calls;
 
 import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Row;
-
 import java.util.List;
 
 /**
@@ -24,13 +23,12 @@ public record RollingRestart(Discovery discovery) implements Benchmark {
             }
             CallResults calls = test.callsSince(start);
             System.out.println(discovery + ": " + calls);
-            return List.of(
-                    Row.of(
-                            "%d restarts among %d instances at %d calls/s, each as soon as the last new one is ready: failed calls"
-                                    .formatted(restarts, PROVIDERS, CALLS_PER_SECOND),
-                            "%,d of %,d",
-                            calls.failed(),
-                            calls.calls().size()));
+            return List.of(Row.of(
+                    "%d restarts among %d instances at %d calls/s, each as soon as the last new one is ready: failed calls"
+                            .formatted(restarts, PROVIDERS, CALLS_PER_SECOND),
+                    "%,d of %,d",
+                    calls.failed(),
+                    calls.calls().size()));
         }
     }
 }

@@ -3,7 +3,6 @@ package io.gossipdiscovery.bench.calls;
 import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Row;
 import io.gossipdiscovery.network.RealCluster;
-
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -38,11 +37,7 @@ public record StarterCost(Launch launch) implements Benchmark {
         // The jars take turns, because the speed of a shared machine changes from minute to minute.
         List<Round> rounds = new ArrayList<>();
         for (int i = 0; i < Benchmark.repeats(11); i++) {
-            rounds.add(
-                    new Round(
-                            measure("gossip", gossip),
-                            measure("actuator", actuator),
-                            measure("plain", plain)));
+            rounds.add(new Round(measure("gossip", gossip), measure("actuator", actuator), measure("plain", plain)));
         }
         return List.of(
                 row("size in MB", rounds, Cost::megabytes),
@@ -55,22 +50,15 @@ public record StarterCost(Launch launch) implements Benchmark {
                 launch.name().toLowerCase(Locale.ROOT).replace('_', ' ') + ": " + what,
                 "%s in all. The starter adds %s, or %s including Actuator",
                 summary(rounds, it -> value.applyAsDouble(it.gossip)),
-                summary(
-                        rounds,
-                        it -> value.applyAsDouble(it.gossip) - value.applyAsDouble(it.actuator)),
-                summary(
-                        rounds,
-                        it -> value.applyAsDouble(it.gossip) - value.applyAsDouble(it.plain)));
+                summary(rounds, it -> value.applyAsDouble(it.gossip) - value.applyAsDouble(it.actuator)),
+                summary(rounds, it -> value.applyAsDouble(it.gossip) - value.applyAsDouble(it.plain)));
     }
 
     private static List<String> properties() {
-        return List.of(
-                "spring.application.name=provider",
-                "gossip.discovery.cluster=bench-" + UUID.randomUUID());
+        return List.of("spring.application.name=provider", "gossip.discovery.cluster=bench-" + UUID.randomUUID());
     }
 
-    private static Cost measure(String jar, List<String> jvmArguments)
-            throws IOException, InterruptedException {
+    private static Cost measure(String jar, List<String> jvmArguments) throws IOException, InterruptedException {
         try (AppProcess app = AppProcess.start(jar, jvmArguments, properties())) {
             get("http://127.0.0.1:" + app.port() + "/port");
             double cpuSeconds = app.process().cpuTime().toMillis() / 1e3;
@@ -86,7 +74,9 @@ public record StarterCost(Launch launch) implements Benchmark {
 
     private static void get(String url) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(url)).build();
-        int status = HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).statusCode();
+        int status = HttpClient.newHttpClient()
+                .send(request, BodyHandlers.ofString())
+                .statusCode();
         if (status != 200) {
             throw new IOException(url + " returned " + status);
         }
@@ -97,10 +87,6 @@ public record StarterCost(Launch launch) implements Benchmark {
         double[] sorted = rounds.stream().mapToDouble(value).sorted().toArray();
         int count = sorted.length;
         return String.format(
-                Locale.ROOT,
-                "%.1f (%.1f to %.1f)",
-                sorted[count / 2],
-                sorted[count / 4],
-                sorted[count * 3 / 4]);
+                Locale.ROOT, "%.1f (%.1f to %.1f)", sorted[count / 2], sorted[count / 4], sorted[count * 3 / 4]);
     }
 }

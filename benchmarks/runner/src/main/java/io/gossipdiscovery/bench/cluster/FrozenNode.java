@@ -5,7 +5,6 @@ import io.gossipdiscovery.bench.report.Durations;
 import io.gossipdiscovery.bench.report.Row;
 import io.gossipdiscovery.network.EventLog;
 import io.gossipdiscovery.network.RealCluster;
-
 import java.time.Duration;
 import java.util.List;
 
@@ -29,12 +28,11 @@ public record FrozenNode(int nodes) implements Benchmark {
                 cluster.processOf(nodes).resume();
                 cluster.awaitAllAlive();
             }
-            return List.of(
-                    Row.of(
-                            "SIGSTOP for 20 s: last of %d stops calling it".formatted(nodes),
-                            "%s; removed %d times",
-                            avoided,
-                            log.deathsSince(begin).size()));
+            return List.of(Row.of(
+                    "SIGSTOP for 20 s: last of %d stops calling it".formatted(nodes),
+                    "%s; removed %d times",
+                    avoided,
+                    log.deathsSince(begin).size()));
         }
     }
 }

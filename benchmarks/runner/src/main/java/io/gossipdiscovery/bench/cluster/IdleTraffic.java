@@ -4,7 +4,6 @@ import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Row;
 import io.gossipdiscovery.network.Namespace.Traffic;
 import io.gossipdiscovery.network.RealCluster;
-
 import java.time.Duration;
 import java.util.List;
 
@@ -21,13 +20,12 @@ public record IdleTraffic(int nodes) implements Benchmark {
             RealCluster.pause(TIME);
             Traffic sent = cluster.namespace().traffic().since(before);
             double nodeSeconds = (double) TIME.toSeconds() * nodes;
-            return List.of(
-                    Row.of(
-                            "idle cluster of %d: sent by each node".formatted(nodes),
-                            "%.0f B/s with headers of IP, %.0f B/s with Ethernet, %.1f packets/s",
-                            sent.bytes() / nodeSeconds,
-                            sent.bytesWithEthernetHeaders() / nodeSeconds,
-                            sent.packets() / nodeSeconds));
+            return List.of(Row.of(
+                    "idle cluster of %d: sent by each node".formatted(nodes),
+                    "%.0f B/s with headers of IP, %.0f B/s with Ethernet, %.1f packets/s",
+                    sent.bytes() / nodeSeconds,
+                    sent.bytesWithEthernetHeaders() / nodeSeconds,
+                    sent.packets() / nodeSeconds));
         }
     }
 }

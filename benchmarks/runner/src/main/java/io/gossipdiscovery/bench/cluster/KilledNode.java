@@ -6,7 +6,6 @@ import io.gossipdiscovery.bench.report.Row;
 import io.gossipdiscovery.network.EventLog;
 import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.util.List;
 
 /** Kills a node with {@code kill -9} and measures when all others have noticed. */

@@ -6,7 +6,6 @@ import io.gossipdiscovery.bench.report.Row;
 import io.gossipdiscovery.network.Namespace;
 import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,15 +69,11 @@ public final class LargeCluster implements Benchmark {
         }
         report("all have started after", "%.1f s", (System.nanoTime() - startNanos) / 1e9);
         report("all know all after", "%.1f s", nanosUntilAllKnow(startNanos) / 1e9);
-        report(
-                "CPU time to learn one member",
-                "%.0f microseconds",
-                cpuMillis() * 1e3 / nodes / (nodes - 1));
+        report("CPU time to learn one member", "%.0f microseconds", cpuMillis() * 1e3 / nodes / (nodes - 1));
     }
 
     private Jvm startJvm(Namespace namespace, int count) {
-        Jvm jvm =
-                new Jvm(namespace, count, BASE_HEAP_BYTES + HEAP_BYTES_PER_MEMBER * count * nodes);
+        Jvm jvm = new Jvm(namespace, count, BASE_HEAP_BYTES + HEAP_BYTES_PER_MEMBER * count * nodes);
         jvms.add(jvm);
         jvm.ask("start " + instances + " " + count + " " + nodes);
         instances += count;
@@ -137,23 +132,20 @@ public final class LargeCluster implements Benchmark {
 
         Jvm(Namespace namespace, int nodes, long heapBytes) {
             this.nodes = nodes;
-            List<String> command =
-                    List.of(
-                            ChildProcess.java(),
-                            "-Xms" + (heapBytes >> 20) + "m",
-                            "-Xmx" + (heapBytes >> 20) + "m",
-                            "-XX:+UseParallelGC",
-                            "-XX:NewRatio=7",
-                            "-XX:+AlwaysPreTouch",
-                            "-XX:+UseTransparentHugePages",
-                            "-Djava.net.preferIPv4Stack=true",
-                            "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            ManyNodes.class.getName());
-            process =
-                    ChildProcess.start(
-                            namespace.inside(command), line -> answers.add(Long.valueOf(line)));
+            List<String> command = List.of(
+                    ChildProcess.java(),
+                    "-Xms" + (heapBytes >> 20) + "m",
+                    "-Xmx" + (heapBytes >> 20) + "m",
+                    "-XX:+UseParallelGC",
+                    "-XX:NewRatio=7",
+                    "-XX:+AlwaysPreTouch",
+                    "-XX:+UseTransparentHugePages",
+                    "-Djava.net.preferIPv4Stack=true",
+                    "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
+                    "-cp",
+                    System.getProperty("java.class.path"),
+                    ManyNodes.class.getName());
+            process = ChildProcess.start(namespace.inside(command), line -> answers.add(Long.valueOf(line)));
         }
 
         long ask(String command) {

@@ -6,7 +6,6 @@ import io.gossipdiscovery.bench.report.Row;
 import io.gossipdiscovery.network.Event.Kind;
 import io.gossipdiscovery.network.EventLog;
 import io.gossipdiscovery.network.RealCluster;
-
 import java.util.List;
 
 /** Stops a node in order and measures when the last of the others has its leave message. */
@@ -28,7 +27,6 @@ public record LeavingNode(int nodes) implements Benchmark {
                 cluster.awaitAllAlive();
             }
         }
-        return List.of(
-                Row.of("a node leaves: last of %d removes it".formatted(nodes), "%s", removed));
+        return List.of(Row.of("a node leaves: last of %d removes it".formatted(nodes), "%s", removed));
     }
 }

@@ -11,9 +11,6 @@ import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.network.RealCluster;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -21,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A process with many nodes of a {@link LargeCluster}. Reads one command per line, and answers each
@@ -57,33 +55,25 @@ final class ManyNodes {
 
     public static void main(String[] args) throws IOException {
         ManyNodes process = new ManyNodes();
-        BufferedReader in =
-                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         in.lines().forEach(line -> System.out.println(process.run(line.split(" "))));
     }
 
     private long run(String[] command) {
         return switch (command[0]) {
             case "start" ->
-                    start(
-                            Integer.parseInt(command[1]),
-                            Integer.parseInt(command[2]),
-                            Integer.parseInt(command[3]));
+                start(Integer.parseInt(command[1]), Integer.parseInt(command[2]), Integer.parseInt(command[3]));
             case "register" -> register(command[1]);
             case "await" -> await(Integer.parseInt(command[1]));
             case "catalog" ->
-                    nodes.stream()
-                            .mapToInt(node -> node.select(SERVICE).entries().size())
-                            .min()
-                            .orElseThrow();
+                nodes.stream()
+                        .mapToInt(node -> node.select(SERVICE).entries().size())
+                        .min()
+                        .orElseThrow();
             case "counter" ->
-                    nodes.stream()
-                            .mapToLong(
-                                    node ->
-                                            node.diagnostics()
-                                                    .counters()
-                                                    .getOrDefault(command[1], 0L))
-                            .sum();
+                nodes.stream()
+                        .mapToLong(node -> node.diagnostics().counters().getOrDefault(command[1], 0L))
+                        .sum();
             case "heap" -> usedHeap();
             default -> throw new IllegalArgumentException(command[0]);
         };
@@ -110,9 +100,7 @@ final class ManyNodes {
     private static NodeConfig tunedFor(int clusterSize) {
         NodeConfig config = NodeConfig.lan();
         if (clusterSize > MAX_NODES_WITH_DEFAULT_TIMES) {
-            config =
-                    config.with(PROBE_INTERVAL, Duration.ofSeconds(5))
-                            .with(PROBE_TIMEOUT, Duration.ofMillis(1600));
+            config = config.with(PROBE_INTERVAL, Duration.ofSeconds(5)).with(PROBE_TIMEOUT, Duration.ofMillis(1600));
         }
         return config;
     }

@@ -6,7 +6,6 @@ import io.gossipdiscovery.bench.report.Row;
 import io.gossipdiscovery.network.Event.Kind;
 import io.gossipdiscovery.network.EventLog;
 import io.gossipdiscovery.network.RealCluster;
-
 import java.util.List;
 
 /** Registers an instance and measures when the last of the other nodes knows it. */
@@ -21,8 +20,7 @@ public record MetadataChange(int nodes) implements Benchmark {
                 change(cluster, "deregister");
             }
         }
-        return List.of(
-                Row.of("metadata changes: last of %d has it".formatted(nodes), "%s", received));
+        return List.of(Row.of("metadata changes: last of %d has it".formatted(nodes), "%s", received));
     }
 
     private long change(RealCluster cluster, String command) {

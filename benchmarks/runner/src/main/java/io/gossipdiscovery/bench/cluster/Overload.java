@@ -7,9 +7,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.network.RealCluster;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -19,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Overloads many nodes in one JVM, and measures how long they need until all agree. They have the
@@ -47,9 +45,7 @@ public final class Overload {
 
     public static Benchmark byStarvation(int nodes) {
         return new OwnJvm(
-                nodes + " nodes get little CPU time for a minute",
-                Overload.class,
-                List.of("" + nodes, "starve"));
+                nodes + " nodes get little CPU time for a minute", Overload.class, List.of("" + nodes, "starve"));
     }
 
     /** The arguments are the number of nodes, and optionally the word {@code starve}. */
@@ -64,15 +60,15 @@ public final class Overload {
             run.awaitAgreement(sinceNanos);
             RealCluster.pause(Duration.ofSeconds(15));
             run.declaredDead.clear();
-            new ProcessBuilder("sh", "-c", THROTTLE, "" + ProcessHandle.current().pid())
+            new ProcessBuilder(
+                            "sh", "-c", THROTTLE, "" + ProcessHandle.current().pid())
                     .start()
                     .waitFor();
             sinceNanos = System.nanoTime();
         }
         OwnJvm.print("all agree after", "%s", run.awaitAgreement(sinceNanos));
         OwnJvm.print("declared dead by at least one node", "%d", run.declaredDead.size());
-        OwnJvm.print(
-                "most threads", "%d", ManagementFactory.getThreadMXBean().getPeakThreadCount());
+        OwnJvm.print("most threads", "%d", ManagementFactory.getThreadMXBean().getPeakThreadCount());
         Runtime.getRuntime().halt(0);
     }
 
@@ -80,12 +76,7 @@ public final class Overload {
         for (int number = 0; number < count; number++) {
             View view = new View();
             GossipDiscovery node = ManyNodes.startNode(number, view);
-            node.register(
-                    Instance.of(
-                            "service-" + number / 10,
-                            "id-" + number,
-                            ManyNodes.HOST,
-                            20_000 + number));
+            node.register(Instance.of("service-" + number / 10, "id-" + number, ManyNodes.HOST, 20_000 + number));
             views.add(view);
             nodes.add(node);
         }
@@ -107,10 +98,7 @@ public final class Overload {
             RealCluster.pause(PROGRESS_INTERVAL);
             Map<String, Long> sums = new TreeMap<>();
             nodes.forEach(
-                    it ->
-                            it.diagnostics()
-                                    .counters()
-                                    .forEach((name, count) -> sums.merge(name, count, Long::sum)));
+                    it -> it.diagnostics().counters().forEach((name, count) -> sums.merge(name, count, Long::sum)));
             Map<String, Long> added = new TreeMap<>(sums);
             before.forEach((name, count) -> added.merge(name, -count, Long::sum));
             added.values().removeIf(it -> it == 0);

@@ -4,7 +4,6 @@ import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Row;
 import io.gossipdiscovery.network.Namespace;
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,23 +20,20 @@ record OwnJvm(String title, Class<?> main, List<String> arguments) implements Be
 
     @Override
     public List<Row> run() throws IOException, InterruptedException {
-        List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                ChildProcess.java(),
-                                "-Xms2g",
-                                "-XX:+UseParallelGC",
-                                "-XX:+UseTransparentHugePages",
-                                "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                main.getName()));
+        List<String> command = new ArrayList<>(List.of(
+                ChildProcess.java(),
+                "-Xms2g",
+                "-XX:+UseParallelGC",
+                "-XX:+UseTransparentHugePages",
+                "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
+                "-cp",
+                System.getProperty("java.class.path"),
+                main.getName()));
         command.addAll(arguments);
         try (Namespace namespace = Namespace.open()) {
-            Process process =
-                    new ProcessBuilder(namespace.inside(command))
-                            .redirectError(ProcessBuilder.Redirect.INHERIT)
-                            .start();
+            Process process = new ProcessBuilder(namespace.inside(command))
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
             List<Row> rows = new ArrayList<>();
             BufferedReader output = process.inputReader();
             for (String line = output.readLine(); line != null; line = output.readLine()) {

@@ -7,7 +7,6 @@ import io.gossipdiscovery.network.Event.Kind;
 import io.gossipdiscovery.network.EventLog;
 import io.gossipdiscovery.network.Namespace.Traffic;
 import io.gossipdiscovery.network.RealCluster;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,18 +30,17 @@ public record PacketLoss(int nodes, int percent) implements Benchmark {
                 cluster.faults().dropPercent(percent);
                 RealCluster.pause(TIME);
                 Traffic sent = cluster.namespace().traffic().since(before);
-                dead.add(log.deathsSince(mark).stream().map(Event::member).distinct().count());
+                dead.add(log.deathsSince(mark).stream()
+                        .map(Event::member)
+                        .distinct()
+                        .count());
                 suspicions.add(log.since(mark, e -> e.kind() == Kind.SUSPECT).size());
                 bytes.add(sent.bytesWithEthernetHeaders() / TIME.toSeconds() / nodes);
             }
         }
         String loss = "%d %% packet loss for 90 s, %d nodes: ".formatted(percent, nodes);
         return List.of(
-                Row.of(
-                        loss + "wrongly declared dead",
-                        "%s, after %s suspicions",
-                        list(dead),
-                        list(suspicions)),
+                Row.of(loss + "wrongly declared dead", "%s, after %s suspicions", list(dead), list(suspicions)),
                 Row.of(loss + "bytes per second sent by each node", "%s", list(bytes)));
     }
 

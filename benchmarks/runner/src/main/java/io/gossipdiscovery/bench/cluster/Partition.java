@@ -4,7 +4,6 @@ import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Durations;
 import io.gossipdiscovery.bench.report.Row;
 import io.gossipdiscovery.network.RealCluster;
-
 import java.time.Duration;
 import java.util.List;
 
@@ -30,11 +29,7 @@ public record Partition(int nodes) implements Benchmark {
                 merged.add(cluster.log().allAliveAt(cluster.nodes()) - start);
             }
         }
-        return List.of(
-                Row.of(
-                        "two halves of %d are separated for 75 s: all know each other again"
-                                .formatted(nodes),
-                        "%s",
-                        merged));
+        return List.of(Row.of(
+                "two halves of %d are separated for 75 s: all know each other again".formatted(nodes), "%s", merged));
     }
 }

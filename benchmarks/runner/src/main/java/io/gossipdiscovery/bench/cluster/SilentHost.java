@@ -5,7 +5,6 @@ import io.gossipdiscovery.bench.report.Durations;
 import io.gossipdiscovery.bench.report.Row;
 import io.gossipdiscovery.network.EventLog;
 import io.gossipdiscovery.network.RealCluster;
-
 import java.util.List;
 
 /** Drops all packets of a node, as if its host had lost power, until all others remove it. */
@@ -30,13 +29,7 @@ public record SilentHost(int nodes) implements Benchmark {
             }
         }
         return List.of(
-                Row.of(
-                        "host stops replying: last of %d stops calling it".formatted(nodes),
-                        "%s",
-                        avoided),
-                Row.of(
-                        "host stops replying: last of %d removes it".formatted(nodes),
-                        "%s",
-                        removed));
+                Row.of("host stops replying: last of %d stops calling it".formatted(nodes), "%s", avoided),
+                Row.of("host stops replying: last of %d removes it".formatted(nodes), "%s", removed));
     }
 }

@@ -3,7 +3,6 @@ package io.gossipdiscovery.bench.outlier;
 import static io.gossipdiscovery.processes.Ports.freePort;
 
 import io.gossipdiscovery.bench.calls.AppProcess;
-
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -18,26 +17,24 @@ import java.util.concurrent.CompletableFuture;
 final class Applications implements AutoCloseable {
     static final int PROVIDERS = 3;
 
-    private static final List<String> PROVIDER =
-            List.of(
-                    "bench.role=provider",
-                    "spring.application.name=provider",
-                    // Only the pools of workers limit the calls, so one fault cannot reach others.
-                    "server.tomcat.threads.max=4000",
-                    "server.tomcat.accept-count=1000",
-                    "server.tomcat.max-keep-alive-requests=-1");
+    private static final List<String> PROVIDER = List.of(
+            "bench.role=provider",
+            "spring.application.name=provider",
+            // Only the pools of workers limit the calls, so one fault cannot reach others.
+            "server.tomcat.threads.max=4000",
+            "server.tomcat.accept-count=1000",
+            "server.tomcat.max-keep-alive-requests=-1");
 
-    private static final List<String> CALLERS =
-            List.of(
-                    "bench.role=callers",
-                    "gossip.discovery.registration.enabled=false",
-                    "gossip.discovery.join.required=true",
-                    "spring.cloud.loadbalancer.retry.enabled=false",
-                    "gossip.discovery.load-balancer.retry=false",
-                    // It needs less CPU than the JDK's HttpClient.
-                    "spring.http.clients.imperative.factory=simple",
-                    "spring.http.clients.connect-timeout=1s",
-                    "spring.http.clients.read-timeout=5s");
+    private static final List<String> CALLERS = List.of(
+            "bench.role=callers",
+            "gossip.discovery.registration.enabled=false",
+            "gossip.discovery.join.required=true",
+            "spring.cloud.loadbalancer.retry.enabled=false",
+            "gossip.discovery.load-balancer.retry=false",
+            // It needs less CPU than the JDK's HttpClient.
+            "spring.http.clients.imperative.factory=simple",
+            "spring.http.clients.connect-timeout=1s",
+            "spring.http.clients.read-timeout=5s");
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -95,21 +92,17 @@ final class Applications implements AutoCloseable {
         request(method, port, path, "").join();
     }
 
-    private CompletableFuture<String> request(
-            String method, String port, String path, String body) {
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                        .header("Content-Type", "text/plain")
-                        .method(method, BodyPublishers.ofString(body))
-                        .build();
-        return http.sendAsync(request, BodyHandlers.ofString())
-                .thenApply(
-                        response -> {
-                            if (response.statusCode() != 200) {
-                                throw new IllegalStateException(response + ": " + response.body());
-                            }
-                            return response.body();
-                        });
+    private CompletableFuture<String> request(String method, String port, String path, String body) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .header("Content-Type", "text/plain")
+                .method(method, BodyPublishers.ofString(body))
+                .build();
+        return http.sendAsync(request, BodyHandlers.ofString()).thenApply(response -> {
+            if (response.statusCode() != 200) {
+                throw new IllegalStateException(response + ": " + response.body());
+            }
+            return response.body();
+        });
     }
 
     @Override

@@ -28,23 +28,20 @@ record Arrival(long dueNanos, int caller, long millis, double luck, boolean isBr
         double slowShare = fault == Fault.SLOW_ENDPOINT ? SLOW_ENDPOINT_SHARE : 0;
         double brokenShare = fault == Fault.BROKEN_ENDPOINT ? BROKEN_ENDPOINT_SHARE : 0;
         // The slow endpoint is part of the load.
-        double usualMillis =
-                traffic.workMillis(fault.load()) / (1 + slowShare * (SLOW_ENDPOINT_FACTOR - 1));
+        double usualMillis = traffic.workMillis(fault.load()) / (1 + slowShare * (SLOW_ENDPOINT_FACTOR - 1));
         double gapNanos = 1e9 / (traffic.callers * traffic.callsPerSecond);
         List<Arrival> arrivals = new ArrayList<>();
         for (double due = 0; due < length.toNanos(); due += gapNanos * random.nextExponential()) {
             double endpoint = random.nextDouble();
-            double millis =
-                    usualMillis
-                            * (endpoint < slowShare ? SLOW_ENDPOINT_FACTOR : 1)
-                            * Math.exp(SIGMA * random.nextGaussian() - SIGMA * SIGMA / 2);
-            arrivals.add(
-                    new Arrival(
-                            (long) due,
-                            random.nextInt(traffic.callers),
-                            Math.round(millis),
-                            random.nextDouble(),
-                            endpoint < brokenShare));
+            double millis = usualMillis
+                    * (endpoint < slowShare ? SLOW_ENDPOINT_FACTOR : 1)
+                    * Math.exp(SIGMA * random.nextGaussian() - SIGMA * SIGMA / 2);
+            arrivals.add(new Arrival(
+                    (long) due,
+                    random.nextInt(traffic.callers),
+                    Math.round(millis),
+                    random.nextDouble(),
+                    endpoint < brokenShare));
         }
         return arrivals;
     }

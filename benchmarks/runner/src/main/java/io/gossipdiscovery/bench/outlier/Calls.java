@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bench.outlier;
 
 import io.gossipdiscovery.bench.report.Durations;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -39,8 +38,9 @@ record Calls(List<Call> all) {
     Calls during(Duration start, Duration length) {
         long from = start.toNanos();
         long to = start.plus(length).toNanos();
-        return new Calls(
-                all.stream().filter(it -> it.dueNanos() >= from && it.dueNanos() < to).toList());
+        return new Calls(all.stream()
+                .filter(it -> it.dueNanos() >= from && it.dueNanos() < to)
+                .toList());
     }
 
     double failedPercent() {
@@ -66,7 +66,9 @@ record Calls(List<Call> all) {
     /** Returns the percentage of all calls that a provider has answered well. */
     double percentOf(int provider) {
         return 100.0
-                * all.stream().filter(it -> it.isOk() && it.provider() == provider).count()
+                * all.stream()
+                        .filter(it -> it.isOk() && it.provider() == provider)
+                        .count()
                 / all.size();
     }
 

@@ -2,15 +2,12 @@ package io.gossipdiscovery.bench.outlier;
 
 import io.gossipdiscovery.bench.BarChart;
 import io.gossipdiscovery.bench.outlier.Trial.Result;
-
-import org.jfree.data.category.DefaultCategoryDataset;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-
 import javax.xml.parsers.ParserConfigurationException;
+import org.jfree.data.category.DefaultCategoryDataset;
 
 /** Draws the failed calls as SVG, once for light pages and once for dark ones. */
 final class Chart {
@@ -20,11 +17,10 @@ final class Chart {
 
     /** Shows the faults that have a goal for the failed calls. */
     Chart(List<Result> all) {
-        results =
-                all.stream()
-                        .filter(it -> !it.fault().goal.isP99())
-                        .filter(it -> !Double.isNaN(it.fault().goal.limit(it.traffic())))
-                        .toList();
+        results = all.stream()
+                .filter(it -> !it.fault().goal.isP99())
+                .filter(it -> !Double.isNaN(it.fault().goal.limit(it.traffic())))
+                .toList();
     }
 
     /** Writes {@code outlier-light.svg} and {@code outlier-dark.svg}. */
@@ -44,9 +40,7 @@ final class Chart {
             for (Contestant contestant : Contestant.values()) {
                 if (result.traffic() == traffic) {
                     data.addValue(
-                            result.duringFault(contestant).failedPercent(),
-                            contestant.title,
-                            result.fault().title);
+                            result.duringFault(contestant).failedPercent(), contestant.title, result.fault().title);
                 }
             }
         }

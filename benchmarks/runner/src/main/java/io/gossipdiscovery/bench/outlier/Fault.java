@@ -69,10 +69,11 @@ enum Fault {
         List<String> known = Arrays.stream(values()).map(Fault::id).toList();
         List<String> wanted = List.of(ids.split(","));
         if (!known.containsAll(wanted)) {
-            throw new IllegalArgumentException(
-                    "-Dbench.faults=" + ids + ": the names are " + known);
+            throw new IllegalArgumentException("-Dbench.faults=" + ids + ": the names are " + known);
         }
-        return Arrays.stream(values()).filter(fault -> wanted.contains(fault.id())).toList();
+        return Arrays.stream(values())
+                .filter(fault -> wanted.contains(fault.id()))
+                .toList();
     }
 
     String id() {

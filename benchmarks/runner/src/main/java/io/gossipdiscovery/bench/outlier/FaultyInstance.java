@@ -4,7 +4,6 @@ import io.gossipdiscovery.bench.calls.Machine;
 import io.gossipdiscovery.bench.outlier.Trial.Result;
 import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Row;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,8 +18,7 @@ import java.util.concurrent.Future;
 
 /** Runs each fault with busy and with quiet callers, and writes the tables and the chart. */
 public final class FaultyInstance implements Benchmark {
-    private static final Trial REHEARSAL =
-            new Trial("rehearsal", Traffic.BUSY, Fault.BROKEN_ENDPOINT);
+    private static final Trial REHEARSAL = new Trial("rehearsal", Traffic.BUSY, Fault.BROKEN_ENDPOINT);
     private static final Duration REHEARSAL_TIME = Duration.ofSeconds(15);
 
     /** Number of quiet trials that run beside one busy trial. */
@@ -35,7 +33,8 @@ public final class FaultyInstance implements Benchmark {
 
     /** Returns the directory with {@code tables.md}, the charts, and each call of each trial. */
     public static Path directory() {
-        return Path.of(System.getProperty("bench.directory"), "runner/target/outlier").normalize();
+        return Path.of(System.getProperty("bench.directory"), "runner/target/outlier")
+                .normalize();
     }
 
     @Override
@@ -62,10 +61,7 @@ public final class FaultyInstance implements Benchmark {
         new Chart(results).write(directory());
         return List.of(
                 Row.of("a faulty instance: missed goals", "%d", Tables.missed(tables)),
-                Row.of(
-                        "a faulty instance: trials that are not valid",
-                        "%d",
-                        Tables.invalid(tables)),
+                Row.of("a faulty instance: trials that are not valid", "%d", Tables.invalid(tables)),
                 Row.of("a faulty instance: tables and charts", "%s", directory()));
     }
 
@@ -77,11 +73,10 @@ public final class FaultyInstance implements Benchmark {
             trials.forEach(trial -> applications.offer(port, trial.service(), "127.0.0.1"));
         }
         for (Traffic traffic : Traffic.values()) {
-            List<String> services =
-                    trials.stream()
-                            .filter(it -> it.traffic() == traffic)
-                            .map(Trial::service)
-                            .toList();
+            List<String> services = trials.stream()
+                    .filter(it -> it.traffic() == traffic)
+                    .map(Trial::service)
+                    .toList();
             for (int i = 0; i < traffic.callers; i++) {
                 for (Contestant choice : List.of(Contestant.ROUND_ROBIN, Contestant.ADAPTIVE)) {
                     applications.startCaller(traffic.caller(choice, i), choice, services);
@@ -90,16 +85,14 @@ public final class FaultyInstance implements Benchmark {
         }
     }
 
-    private List<Result> measure(Applications applications, List<Trial> trials, long seed)
-            throws Exception {
+    private List<Result> measure(Applications applications, List<Trial> trials, long seed) throws Exception {
         ExecutorService busy = Executors.newSingleThreadExecutor();
         ExecutorService quiet = Executors.newFixedThreadPool(QUIET_TRIALS);
         try {
             List<Future<Result>> running = new ArrayList<>();
             for (Trial trial : trials) {
                 ExecutorService threads = trial.traffic() == Traffic.BUSY ? busy : quiet;
-                running.add(
-                        threads.submit(() -> ended(trial.run(applications, seed, directory()))));
+                running.add(threads.submit(() -> ended(trial.run(applications, seed, directory()))));
             }
             List<Result> results = new ArrayList<>();
             for (Future<Result> result : running) {
@@ -116,11 +109,7 @@ public final class FaultyInstance implements Benchmark {
         double load = Machine.loadAverage();
         loadAverage.accept(load);
         System.out.printf(
-                Locale.ROOT,
-                "%s %s load average %.1f%n",
-                result.traffic().id(),
-                Tables.row(result),
-                load);
+                Locale.ROOT, "%s %s load average %.1f%n", result.traffic().id(), Tables.row(result), load);
         return result;
     }
 

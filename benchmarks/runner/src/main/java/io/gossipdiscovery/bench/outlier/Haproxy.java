@@ -4,7 +4,6 @@ import static io.gossipdiscovery.processes.Ports.freePort;
 
 import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -13,8 +12,7 @@ import java.util.List;
 
 /** The program {@code haproxy} in front of the providers. It sees the calls of all callers. */
 record Haproxy(String port, ChildProcess process) implements AutoCloseable {
-    private static final String CONFIGURATION =
-            """
+    private static final String CONFIGURATION = """
             global
                 maxconn 4000
             listen providers
@@ -37,13 +35,8 @@ record Haproxy(String port, ChildProcess process) implements AutoCloseable {
         }
         Files.writeString(file, configuration);
         ChildProcess process =
-                ChildProcess.start(
-                        List.of("haproxy", "-db", "-q", "-f", file.toString()),
-                        System.err::println);
-        RealCluster.await(
-                "HAProxy accepts connections",
-                () -> accepts(port),
-                () -> "running: " + process.isAlive());
+                ChildProcess.start(List.of("haproxy", "-db", "-q", "-f", file.toString()), System.err::println);
+        RealCluster.await("HAProxy accepts connections", () -> accepts(port), () -> "running: " + process.isAlive());
         return new Haproxy(port, process);
     }
 

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bench.outlier;
 
 import io.gossipdiscovery.bench.outlier.Trial.Result;
-
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -28,16 +27,12 @@ final class Tables {
         for (Traffic traffic : Traffic.values()) {
             lines.add(row(traffic.title(), it -> it.title, "ours / round robin | must be at most"));
             lines.add("|---|---|---|---|---|---|");
-            results.stream()
-                    .filter(it -> it.traffic() == traffic)
-                    .forEach(it -> lines.add(row(it)));
+            results.stream().filter(it -> it.traffic() == traffic).forEach(it -> lines.add(row(it)));
             lines.add("");
         }
         lines.add(row("shares", it -> it.title, "must be"));
         lines.add("|---|---|---|---|---|");
-        results.stream()
-                .filter(it -> it.fault() == Fault.NONE)
-                .forEach(it -> lines.add(shares(it)));
+        results.stream().filter(it -> it.fault() == Fault.NONE).forEach(it -> lines.add(shares(it)));
         results.stream().filter(it -> it.fault().heals()).forEach(it -> lines.add(healing(it)));
         return String.join("\n", lines);
     }
@@ -55,9 +50,7 @@ final class Tables {
         Calls ours = result.duringFault(Contestant.ADAPTIVE);
         Calls turns = result.duringFault(Contestant.ROUND_ROBIN);
         double ratio =
-                goal.isP99()
-                        ? ours.p99Millis() / turns.p99Millis()
-                        : ours.failedPercent() / turns.failedPercent();
+                goal.isP99() ? ours.p99Millis() / turns.p99Millis() : ours.failedPercent() / turns.failedPercent();
         double limit = goal.limit(result.traffic());
         String verdict = Double.isNaN(limit) ? "" : must(round(limit, 3), ratio <= limit);
         return row(
@@ -69,45 +62,37 @@ final class Tables {
     }
 
     private static String cell(Calls calls) {
-        return String.format(
-                Locale.ROOT,
-                "%s %% / %,.0f ms",
-                round(calls.failedPercent(), 2),
-                calls.p99Millis());
+        return String.format(Locale.ROOT, "%s %% / %,.0f ms", round(calls.failedPercent(), 2), calls.p99Millis());
     }
 
     private static String shares(Result result) {
-        boolean isMet =
-                percents(result, Contestant.ADAPTIVE).stream()
-                        .allMatch(it -> it >= Calls.MIN_PERCENT && it <= Calls.MAX_PERCENT);
+        boolean isMet = percents(result, Contestant.ADAPTIVE).stream()
+                .allMatch(it -> it >= Calls.MIN_PERCENT && it <= Calls.MAX_PERCENT);
         return row(
                 result.traffic().id() + ", all are healthy: % of the calls for each",
-                contestant ->
-                        percents(result, contestant).stream()
-                                .map(percent -> String.format(Locale.ROOT, "%.1f", percent))
-                                .collect(Collectors.joining(", ")),
+                contestant -> percents(result, contestant).stream()
+                        .map(percent -> String.format(Locale.ROOT, "%.1f", percent))
+                        .collect(Collectors.joining(", ")),
                 must(round(Calls.MIN_PERCENT, 2) + " to " + round(Calls.MAX_PERCENT, 2), isMet));
     }
 
     private static List<Double> percents(Result result, Contestant contestant) {
         Calls calls = result.duringFault(contestant);
-        return IntStream.range(0, Applications.PROVIDERS).mapToObj(calls::percentOf).toList();
+        return IntStream.range(0, Applications.PROVIDERS)
+                .mapToObj(calls::percentOf)
+                .toList();
     }
 
     private static String healing(Result result) {
         Traffic traffic = result.traffic();
-        Function<Contestant, OptionalLong> seconds =
-                contestant ->
-                        result.all(contestant)
-                                .secondsUntilShare(
-                                        traffic.before.plus(traffic.fault), Trial.AFTER_HEALING);
+        Function<Contestant, OptionalLong> seconds = contestant ->
+                result.all(contestant).secondsUntilShare(traffic.before.plus(traffic.fault), Trial.AFTER_HEALING);
         return row(
                 traffic.id() + ", " + result.fault().title + " and heals: has its share after",
                 seconds.andThen(it -> it.isPresent() ? it.getAsLong() + " s" : "not seen"),
                 must(
                         "at most " + MAX_HEALING_SECONDS + " s",
-                        seconds.apply(Contestant.ADAPTIVE).orElse(Long.MAX_VALUE)
-                                <= MAX_HEALING_SECONDS));
+                        seconds.apply(Contestant.ADAPTIVE).orElse(Long.MAX_VALUE) <= MAX_HEALING_SECONDS));
     }
 
     private static String must(String goal, boolean isMet) {

@@ -2,7 +2,6 @@ package io.gossipdiscovery.bench.outlier;
 
 import io.gossipdiscovery.bench.outlier.Calls.Call;
 import io.gossipdiscovery.network.RealCluster;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,10 +48,7 @@ record Trial(String service, Traffic traffic, Fault fault) {
 
     /** Runs the trial. Writes each call and HAProxy's configuration to the directory. */
     Result run(Applications applications, long seed, Path directory) throws IOException {
-        Duration length =
-                traffic.before
-                        .plus(traffic.fault)
-                        .plus(fault.heals() ? AFTER_HEALING : Duration.ZERO);
+        Duration length = traffic.before.plus(traffic.fault).plus(fault.heals() ? AFTER_HEALING : Duration.ZERO);
         List<Planned> plan = plan(length, seed);
         List<String> answers = play(applications, plan, directory, true);
         Result result = read(plan, answers, applications.ports(), directory);
@@ -86,8 +82,7 @@ record Trial(String service, Traffic traffic, Fault fault) {
         return plan;
     }
 
-    private List<String> play(
-            Applications applications, List<Planned> plan, Path directory, boolean hasFault)
+    private List<String> play(Applications applications, List<Planned> plan, Path directory, boolean hasFault)
             throws IOException {
         List<String> ports = applications.ports();
         toPools(applications, "PUT", ports, "?workers=" + traffic.workers);
@@ -109,12 +104,9 @@ record Trial(String service, Traffic traffic, Fault fault) {
 
     private String line(Planned call, Haproxy proxy) {
         Arrival arrival = call.arrival();
-        String target =
-                call.contestant() == Contestant.HAPROXY
-                        ? "plain http://127.0.0.1:" + proxy.port()
-                        : traffic.caller(call.contestant(), arrival.caller())
-                                + " http://"
-                                + service;
+        String target = call.contestant() == Contestant.HAPROXY
+                ? "plain http://127.0.0.1:" + proxy.port()
+                : traffic.caller(call.contestant(), arrival.caller()) + " http://" + service;
         return arrival.dueNanos() + " " + target + arrival.path(pool(call.contestant()));
     }
 
@@ -155,33 +147,30 @@ record Trial(String service, Traffic traffic, Fault fault) {
         return service + "-" + contestant.id();
     }
 
-    private Result read(
-            List<Planned> plan, List<String> answers, List<String> ports, Path directory)
+    private Result read(List<Planned> plan, List<String> answers, List<String> ports, Path directory)
             throws IOException {
         Map<Contestant, List<Call>> lists = new EnumMap<>(Contestant.class);
-        List<String> csv =
-                new ArrayList<>(List.of("contestant,caller,due,late,nanos,status,provider"));
+        List<String> csv = new ArrayList<>(List.of("contestant,caller,due,late,nanos,status,provider"));
         for (int i = 0; i < plan.size(); i++) {
             Planned planned = plan.get(i);
             String[] words = answers.get(i).split(" ");
-            Call call =
-                    new Call(
-                            planned.arrival().dueNanos(),
-                            Long.parseLong(words[0]),
-                            Long.parseLong(words[1]),
-                            Integer.parseInt(words[2]),
-                            ports.indexOf(words[3]));
-            lists.computeIfAbsent(planned.contestant(), key -> new ArrayList<>()).add(call);
-            csv.add(
-                    String.join(
-                            ",",
-                            planned.contestant().id(),
-                            Integer.toString(planned.arrival().caller()),
-                            Long.toString(call.dueNanos()),
-                            words[0],
-                            words[1],
-                            words[2],
-                            Integer.toString(call.provider())));
+            Call call = new Call(
+                    planned.arrival().dueNanos(),
+                    Long.parseLong(words[0]),
+                    Long.parseLong(words[1]),
+                    Integer.parseInt(words[2]),
+                    ports.indexOf(words[3]));
+            lists.computeIfAbsent(planned.contestant(), key -> new ArrayList<>())
+                    .add(call);
+            csv.add(String.join(
+                    ",",
+                    planned.contestant().id(),
+                    Integer.toString(planned.arrival().caller()),
+                    Long.toString(call.dueNanos()),
+                    words[0],
+                    words[1],
+                    words[2],
+                    Integer.toString(call.provider())));
         }
         Files.write(directory.resolve(service + ".csv"), csv);
         Map<Contestant, Calls> calls = new EnumMap<>(Contestant.class);

@@ -21,9 +21,6 @@ import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.Subscription;
 import io.netty.channel.EventLoopGroup;
-
-import org.slf4j.Logger;
-
 import java.net.InetSocketAddress;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -33,6 +30,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
 
 /**
  * Answers the questions of programs without this library: by DNS, through Consul's API, and with
@@ -48,8 +46,7 @@ public final class Bridge implements AutoCloseable {
     private final BridgeContext context;
     private final BridgeSecuritySetup security;
     private final ReadinessTracker readiness;
-    private final ConnectionQuotas connections =
-            new ConnectionQuotas(ConnectionQuotas.Limits.standard());
+    private final ConnectionQuotas connections = new ConnectionQuotas(ConnectionQuotas.Limits.standard());
     private final Map<Api, InetSocketAddress> addresses = new EnumMap<>(Api.class);
 
     /**
@@ -59,8 +56,7 @@ public final class Bridge implements AutoCloseable {
 
     private final Supplier<Map<String, Long>> linkCounters;
 
-    private Bridge(
-            RunningNode node, BridgeConfig config, Supplier<Map<String, Long>> linkCounters) {
+    private Bridge(RunningNode node, BridgeConfig config, Supplier<Map<String, Long>> linkCounters) {
         this.linkCounters = linkCounters;
         security = new BridgeSecuritySetup(config);
         thread = ServerPorts.newLoop("gossip-bridge");
@@ -75,8 +71,7 @@ public final class Bridge implements AutoCloseable {
      * @throws IllegalArgumentException if the settings are unsafe, a file is wrong or a port is in
      *     use
      */
-    public static Bridge start(
-            RunningNode node, BridgeConfig config, Supplier<Map<String, Long>> linkCounters) {
+    public static Bridge start(RunningNode node, BridgeConfig config, Supplier<Map<String, Long>> linkCounters) {
         Bridge bridge = new Bridge(node, config, linkCounters);
         try {
             bridge.open();
@@ -88,16 +83,10 @@ public final class Bridge implements AutoCloseable {
     }
 
     private void open() {
-        context.config()
-                .ports()
-                .forEach((api, address) -> addresses.put(api, listen(api, address)));
-        addresses.forEach(
-                (api, address) ->
-                        log.info("The bridge serves {} at {}", api, ServerPorts.text(address)));
+        context.config().ports().forEach((api, address) -> addresses.put(api, listen(api, address)));
+        addresses.forEach((api, address) -> log.info("The bridge serves {} at {}", api, ServerPorts.text(address)));
         security.start();
-        context.node()
-                .externalInstances()
-                .announce(ProblemKind.BRIDGE_OPEN, security.openProblem());
+        context.node().externalInstances().announce(ProblemKind.BRIDGE_OPEN, security.openProblem());
         BackgroundLog.flush();
     }
 
@@ -120,28 +109,17 @@ public final class Bridge implements AutoCloseable {
     }
 
     private static <T> T notFound(Object request) {
-        throw new HttpStatusException(
-                404, "This port serves only /prometheus, /metrics and /health.");
+        throw new HttpStatusException(404, "This port serves only /prometheus, /metrics and /health.");
     }
 
     private InetSocketAddress serveHttp(Api api, InetSocketAddress address, RequestHandler routes) {
-        RequestHandler handler =
-                new StatusApi(
-                        context,
-                        this::isReady,
-                        linkCounters,
-                        new PrometheusApi(context.node(), this::isReady, routes));
+        RequestHandler handler = new StatusApi(
+                context, this::isReady, linkCounters, new PrometheusApi(context.node(), this::isReady, routes));
         AccessCheck accessCheck = security.accessCheck(api);
-        return ServerPorts.listen(
-                api,
-                address,
-                context.loop(),
-                channel -> {
-                    var connection =
-                            new HttpConnection(
-                                    channel, handler, accessCheck, connections, context.counters());
-                    security.tls().ifPresentOrElse(connection::start, connection::start);
-                });
+        return ServerPorts.listen(api, address, context.loop(), channel -> {
+            var connection = new HttpConnection(channel, handler, accessCheck, connections, context.counters());
+            security.tls().ifPresentOrElse(connection::start, connection::start);
+        });
     }
 
     /** Returns the address at which each API listens. */

@@ -10,10 +10,6 @@ import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /** Checks that the settings protect each port, and reads the tokens and the certificate. */
 final class BridgeSecuritySetup {
@@ -36,8 +34,7 @@ final class BridgeSecuritySetup {
 
     /** Reloads the files on a separate thread, because reading them could block the event loop. */
     private final ScheduledExecutorService fileReader =
-            Executors.newSingleThreadScheduledExecutor(
-                    new DefaultThreadFactory("gossip-bridge-tokens", true));
+            Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("gossip-bridge-tokens", true));
 
     /**
      * Checks the settings.
@@ -50,21 +47,13 @@ final class BridgeSecuritySetup {
         for (Api api : config.open()) {
             if (!config.ports().containsKey(api)) {
                 throw new IllegalArgumentException(
-                        "--open names %s, but --%1$s is not set. Set it, or remove it from --open."
-                                .formatted(api));
+                        "--open names %s, but --%1$s is not set. Set it, or remove it from --open.".formatted(api));
             }
         }
         tokens = config.tokenFile().map(Tokens::new).orElse(null);
-        tls =
-                config.certificate()
-                        .map(
-                                it ->
-                                        new TlsFiles(
-                                                "--tls-",
-                                                it,
-                                                config.privateKey().orElseThrow(),
-                                                Optional.empty()))
-                        .orElse(null);
+        tls = config.certificate()
+                .map(it -> new TlsFiles("--tls-", it, config.privateKey().orElseThrow(), Optional.empty()))
+                .orElse(null);
         closedPorts = tokens == null ? AccessCheck.THIS_MACHINE : AccessCheck.of(tokens);
     }
 
@@ -72,20 +61,14 @@ final class BridgeSecuritySetup {
         if (address.getAddress().isLoopbackAddress() || config.open().contains(api)) {
             return;
         }
-        String problem =
-                "--%s is %s, which other machines can reach. "
-                        .formatted(api, ServerPorts.text(address));
+        String problem = "--%s is %s, which other machines can reach. ".formatted(api, ServerPorts.text(address));
         if (api == Api.DNS) {
             throw new IllegalArgumentException(
-                    problem
-                            + "DNS has no tokens. To let everybody there find your services, add dns to --open.");
+                    problem + "DNS has no tokens. To let everybody there find your services, add dns to --open.");
         }
         if (config.tokenFile().isEmpty()) {
             throw new IllegalArgumentException(
-                    problem
-                            + "Set --token-file. Or, to let everybody there use it, add "
-                            + api
-                            + " to --open.");
+                    problem + "Set --token-file. Or, to let everybody there use it, add " + api + " to --open.");
         }
     }
 
@@ -118,21 +101,18 @@ final class BridgeSecuritySetup {
      */
     Optional<String> openProblem() {
         List<String> open = new ArrayList<>();
-        config.ports()
-                .forEach(
-                        (api, address) -> {
-                            if (api != Api.DNS
-                                    && config.open().contains(api)
-                                    && !address.getAddress().isLoopbackAddress()) {
-                                open.add(api.toString());
-                            }
-                        });
+        config.ports().forEach((api, address) -> {
+            if (api != Api.DNS
+                    && config.open().contains(api)
+                    && !address.getAddress().isLoopbackAddress()) {
+                open.add(api.toString());
+            }
+        });
         return open.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "It asks for no token on its port for "
-                                + String.join(" and ", open)
-                                + ". Give it a token file.");
+                : Optional.of("It asks for no token on its port for "
+                        + String.join(" and ", open)
+                        + ". Give it a token file.");
     }
 
     /** Stops watching the token and TLS files. */

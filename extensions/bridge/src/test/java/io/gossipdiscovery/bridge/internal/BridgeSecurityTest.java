@@ -10,13 +10,6 @@ import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -28,63 +21,53 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BridgeSecurityTest {
     private static final String TOKEN = "secret-0123456789";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @ParameterizedTest
     @EnumSource
     void aBarePortIsLoopbackAndAnyOtherAddressNeedsProtection(Api api) {
         assertThat(BridgeConfig.create().ports()).isEmpty();
-        assertThat(
-                        BridgeConfig.create()
-                                .withPort(api, "8500")
-                                .ports()
-                                .get(api)
-                                .getAddress()
-                                .isLoopbackAddress())
+        assertThat(BridgeConfig.create()
+                        .withPort(api, "8500")
+                        .ports()
+                        .get(api)
+                        .getAddress()
+                        .isLoopbackAddress())
                 .isTrue();
         BridgeConfig exposed = BridgeConfig.create().withPort(api, "0.0.0.0:0");
 
         IllegalArgumentException error =
-                catchThrowableOfType(
-                        IllegalArgumentException.class, () -> new BridgeSecuritySetup(exposed));
+                catchThrowableOfType(IllegalArgumentException.class, () -> new BridgeSecuritySetup(exposed));
 
-        assertThat(error.getMessage())
-                .startsWith("--" + api + " is 0.0.0.0:0")
-                .endsWith("add " + api + " to --open.");
+        assertThat(error.getMessage()).startsWith("--" + api + " is 0.0.0.0:0").endsWith("add " + api + " to --open.");
         new BridgeSecuritySetup(exposed.withOpen(List.of(api)));
     }
 
     @Test
     void neitherTokensNorAnotherOpenPortProtectDns() throws IOException {
-        BridgeConfig config =
-                BridgeConfig.create()
-                        .withPort(Api.CONSUL, "0.0.0.0:0")
-                        .withPort(Api.DNS, "[::]:0")
-                        .withOpen(List.of(Api.CONSUL))
-                        .withTokenFile(tokens(TOKEN));
+        BridgeConfig config = BridgeConfig.create()
+                .withPort(Api.CONSUL, "0.0.0.0:0")
+                .withPort(Api.DNS, "[::]:0")
+                .withOpen(List.of(Api.CONSUL))
+                .withTokenFile(tokens(TOKEN));
 
-        assertThatThrownBy(() -> new BridgeSecuritySetup(config))
-                .hasMessageContaining("DNS has no tokens");
+        assertThatThrownBy(() -> new BridgeSecuritySetup(config)).hasMessageContaining("DNS has no tokens");
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "70000",
-                "-1",
-                ":8500",
-                "localhost",
-                "http://localhost:8500",
-                "localhost:1/v1"
-            })
+    @ValueSource(strings = {"", "70000", "-1", ":8500", "localhost", "http://localhost:8500", "localhost:1/v1"})
     void aWrongAddressNamesItsSetting(String address) {
         assertThatThrownBy(() -> BridgeConfig.create().withPort(Api.CONSUL, address))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -92,8 +75,7 @@ class BridgeSecurityTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"# none", "secret", "secret-01234567", TOKEN + " other", TOKEN + "\nsecret"})
+    @ValueSource(strings = {"# none", "secret", "secret-01234567", TOKEN + " other", TOKEN + "\nsecret"})
     void aWrongTokenFileIsRefusedWithoutShowingAToken(String text) throws IOException {
         Path file = tokens(text);
 
@@ -140,8 +122,7 @@ class BridgeSecurityTest {
     void aPortThatIsInUseStopsTheStart() throws IOException {
         try (RunningNode node = node();
                 ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            BridgeConfig config =
-                    BridgeConfig.create().withPort(Api.CONSUL, "" + other.getLocalPort());
+            BridgeConfig config = BridgeConfig.create().withPort(Api.CONSUL, "" + other.getLocalPort());
 
             assertThatThrownBy(() -> Bridge.start(node, config, Map::of))
                     .hasMessageContaining("Set --consul to a free port");
@@ -151,11 +132,10 @@ class BridgeSecurityTest {
     @Test
     void withACertificateThePortsSpeakOnlyTls() throws Exception {
         Certificates.Identity own = Certificates.create(folder, "ip:127.0.0.1");
-        BridgeConfig config =
-                BridgeConfig.create()
-                        .withPort(Api.PROMETHEUS, "0")
-                        .withTokenFile(tokens(TOKEN))
-                        .withTls(own.certificate(), own.key());
+        BridgeConfig config = BridgeConfig.create()
+                .withPort(Api.PROMETHEUS, "0")
+                .withTokenFile(tokens(TOKEN))
+                .withTls(own.certificate(), own.key());
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
         trust.init(own.store());
         SSLContext tls = SSLContext.getInstance("TLS");
@@ -165,17 +145,12 @@ class BridgeSecurityTest {
         try (RunningNode node = node();
                 Bridge bridge = Bridge.start(node, config, Map::of)) {
             String url =
-                    "://127.0.0.1:"
-                            + bridge.addresses().get(Api.PROMETHEUS).getPort()
-                            + "/prometheus";
+                    "://127.0.0.1:" + bridge.addresses().get(Api.PROMETHEUS).getPort() + "/prometheus";
 
             assertThat(status(client, "https" + url)).isEqualTo(401);
             assertThat(status(client, "https" + url.replace("prometheus", "metrics")))
                     .isEqualTo(401);
-            assertThat(
-                            status(
-                                    client,
-                                    "https" + url.replace("prometheus", "metrics?token=" + TOKEN)))
+            assertThat(status(client, "https" + url.replace("prometheus", "metrics?token=" + TOKEN)))
                     .isEqualTo(200);
             assertThat(status(client, "https" + url.replace("prometheus", "health/liveness")))
                     .isEqualTo(200);
@@ -184,9 +159,7 @@ class BridgeSecurityTest {
     }
 
     private static int status(HttpClient client, String url) throws Exception {
-        return client.send(
-                        HttpRequest.newBuilder(URI.create(url)).build(),
-                        HttpResponse.BodyHandlers.discarding())
+        return client.send(HttpRequest.newBuilder(URI.create(url)).build(), HttpResponse.BodyHandlers.discarding())
                 .statusCode();
     }
 

@@ -9,9 +9,6 @@ import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -31,6 +28,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
 
 /** Queries the nodes of a cluster on behalf of the commands. */
 public final class ClusterClient {
@@ -121,10 +119,7 @@ public final class ClusterClient {
         throw failure != null
                 ? failure
                 : new NoAnswerException(
-                        "Found no address for "
-                                + String.join(", ", config.seeds())
-                                + ". Is the name correct?",
-                        null);
+                        "Found no address for " + String.join(", ", config.seeds()) + ". Is the name correct?", null);
     }
 
     /** Fetches the members and the catalog from the node that advertises the given address. */
@@ -132,8 +127,7 @@ public final class ClusterClient {
         return view(node, false, Optional.empty());
     }
 
-    private ClusterView view(Address node, boolean isSeed, Optional<String> service)
-            throws NoAnswerException {
+    private ClusterView view(Address node, boolean isSeed, Optional<String> service) throws NoAnswerException {
         try {
             ReadOnlyRequest.Selections request = new ReadOnlyRequest.Selections(service);
             return isSeed
@@ -142,7 +136,9 @@ public final class ClusterClient {
                             reader.membersOfSeed(node),
                             reader.requestFromSeed(node, request).catalog())
                     : new ClusterView(
-                            node, reader.members(node), reader.request(node, request).catalog());
+                            node,
+                            reader.members(node),
+                            reader.request(node, request).catalog());
         } catch (NodeClient.VersionConflictException | NodeClient.WrongNodeException e) {
             throw new NoAnswerException(e.getMessage() + ".", e);
         } catch (IOException e) {
@@ -157,16 +153,13 @@ public final class ClusterClient {
      */
     public <A> A askWitness(ClusterView view, ReadOnlyRequest<A> request) throws NoAnswerException {
         boolean isForwarded = !view.members().get(0).id().address().equals(view.node());
-        Optional<Address> oldest =
-                view.members().stream()
-                        .filter(
-                                it ->
-                                        !isForwarded
-                                                && it.status() == MemberStatus.ALIVE
-                                                && it.lane().isEmpty())
-                        .min(Comparator.comparingLong(it -> it.id().generation()))
-                        .map(it -> it.id().address())
-                        .filter(it -> !silent.contains(it));
+        Optional<Address> oldest = view.members().stream()
+                .filter(it -> !isForwarded
+                        && it.status() == MemberStatus.ALIVE
+                        && it.lane().isEmpty())
+                .min(Comparator.comparingLong(it -> it.id().generation()))
+                .map(it -> it.id().address())
+                .filter(it -> !silent.contains(it));
         if (oldest.isPresent()) {
             try {
                 return reader.request(oldest.get(), request);
@@ -192,18 +185,15 @@ public final class ClusterClient {
             }
             Thread.sleep(POLL_MILLIS);
         }
-        throw new NoAnswerException(
-                "No node has finished asking the others. To ask another node, use --seed.", null);
+        throw new NoAnswerException("No node has finished asking the others. To ask another node, use --seed.", null);
     }
 
     private static NoAnswerException noAnswer(Address node, IOException failure) {
-        return new NoAnswerException(
-                "No node answers at " + node + ": " + explain(failure), failure);
+        return new NoAnswerException("No node answers at " + node + ": " + explain(failure), failure);
     }
 
     /** Asks several nodes at the same time. Leaves out those that do not answer. */
-    public <T> SortedMap<Address, T> ask(Collection<Address> nodes, Query<T> query)
-            throws InterruptedException {
+    public <T> SortedMap<Address, T> ask(Collection<Address> nodes, Query<T> query) throws InterruptedException {
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         try {
             Map<Address, Future<T>> pending = new TreeMap<>();
@@ -228,9 +218,7 @@ public final class ClusterClient {
 
     private static String explain(IOException failure) {
         if (failure instanceof NodeClient.WrongKeyException) {
-            return "it has another key or cluster name. Set "
-                    + KEY_VARIABLE
-                    + " or --key-file, and --cluster.";
+            return "it has another key or cluster name. Set " + KEY_VARIABLE + " or --key-file, and --cluster.";
         }
         if (failure instanceof ConnectException) {
             return "connection refused. Does the application run, and is its port open? To ask"

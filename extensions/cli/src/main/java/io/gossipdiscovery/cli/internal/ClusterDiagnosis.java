@@ -13,9 +13,6 @@ import io.gossipdiscovery.internal.report.metrics.CallReport;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -23,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The diagnosis of a node, and the lines that the commands print about it.
@@ -30,7 +28,8 @@ import java.util.function.Predicate;
  * @param diagnosis what is wrong, the most urgent first
  * @param callGraph null if the node could not ask the members
  */
-public record ClusterDiagnosis(List<Problem> diagnosis, @Nullable CallGraph callGraph) {
+public record ClusterDiagnosis(
+        List<Problem> diagnosis, @Nullable CallGraph callGraph) {
 
     /** Asks one node, which asks a sample of the others. */
     public static ClusterDiagnosis of(ClusterClient cluster, ClusterView view)
@@ -43,19 +42,15 @@ public record ClusterDiagnosis(List<Problem> diagnosis, @Nullable CallGraph call
     }
 
     /** Asks each node for its calls. The result has only the problems that the calls show. */
-    public static ClusterDiagnosis ofAllCalls(ClusterClient cluster, ClusterView view)
-            throws InterruptedException {
+    public static ClusterDiagnosis ofAllCalls(ClusterClient cluster, ClusterView view) throws InterruptedException {
         Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         CallSurvey survey = new CallSurvey(view.members(), view.catalog(), any -> true, now);
-        Map<Address, CallReport> reports =
-                cluster.ask(
-                        survey.toAsk().stream().map(it -> it.id().address()).toList(),
-                        (reader, node) ->
-                                reader.request(node, new ReadOnlyRequest.Calls(survey.phase())));
+        Map<Address, CallReport> reports = cluster.ask(
+                survey.toAsk().stream().map(it -> it.id().address()).toList(),
+                (reader, node) -> reader.request(node, new ReadOnlyRequest.Calls(survey.phase())));
         for (Member member : survey.toAsk()) {
             Optional.ofNullable(reports.get(member.id().address()))
-                    .ifPresentOrElse(
-                            it -> survey.add(member, it), () -> survey.add(member, Gap.SILENT));
+                    .ifPresentOrElse(it -> survey.add(member, it), () -> survey.add(member, Gap.SILENT));
         }
         return of(survey.evaluate());
     }
@@ -63,23 +58,19 @@ public record ClusterDiagnosis(List<Problem> diagnosis, @Nullable CallGraph call
     /** Keeps only the calls to and from a service, and the problems that may concern it. */
     public ClusterDiagnosis around(String service) {
         Predicate<String> isIt = service::equalsIgnoreCase;
-        List<Problem> problems =
-                diagnosis.stream()
-                        .filter(
-                                it ->
-                                        it.kind() == ProblemKind.CALLS_UNKNOWN
-                                                || it.kind() == ProblemKind.NODE_IMPAIRED
-                                                || it.services().stream().anyMatch(isIt)
-                                                || it.affected().stream().anyMatch(isIt))
-                        .toList();
+        List<Problem> problems = diagnosis.stream()
+                .filter(it -> it.kind() == ProblemKind.CALLS_UNKNOWN
+                        || it.kind() == ProblemKind.NODE_IMPAIRED
+                        || it.services().stream().anyMatch(isIt)
+                        || it.affected().stream().anyMatch(isIt))
+                .toList();
         CallGraph all = callGraph;
         if (all == null) {
             return new ClusterDiagnosis(problems, null);
         }
-        List<Edge> edges =
-                all.edges().stream()
-                        .filter(it -> isIt.test(it.service()) || isIt.test(it.caller()))
-                        .toList();
+        List<Edge> edges = all.edges().stream()
+                .filter(it -> isIt.test(it.service()) || isIt.test(it.caller()))
+                .toList();
         return new ClusterDiagnosis(
                 problems,
                 new CallGraph(
@@ -89,7 +80,9 @@ public record ClusterDiagnosis(List<Problem> diagnosis, @Nullable CallGraph call
                         all.missing(),
                         all.since(),
                         edges,
-                        all.services().stream().filter(it -> isIt.test(it.service())).toList()));
+                        all.services().stream()
+                                .filter(it -> isIt.test(it.service()))
+                                .toList()));
     }
 
     /** Returns a line for each problem. */
@@ -110,16 +103,8 @@ public record ClusterDiagnosis(List<Problem> diagnosis, @Nullable CallGraph call
     /** Returns a line for each instance that a caller avoids. */
     public List<String> faults() {
         return edges().stream()
-                .flatMap(
-                        edge ->
-                                edge.faults().stream()
-                                        .map(
-                                                it ->
-                                                        "%s, called by %s: %s."
-                                                                .formatted(
-                                                                        it.instance(),
-                                                                        edge.caller(),
-                                                                        it.why())))
+                .flatMap(edge -> edge.faults().stream()
+                        .map(it -> "%s, called by %s: %s.".formatted(it.instance(), edge.caller(), it.why())))
                 .toList();
     }
 
@@ -131,26 +116,22 @@ public record ClusterDiagnosis(List<Problem> diagnosis, @Nullable CallGraph call
             return lines;
         }
         if (graph.asked() < graph.members()) {
-            lines.add(
-                    "The metrics are estimated from a sample of %s of %s nodes."
-                            .formatted(graph.asked(), graph.members()));
+            lines.add("The metrics are estimated from a sample of %s of %s nodes."
+                    .formatted(graph.asked(), graph.members()));
         }
         for (Gap gap : Gap.values()) {
-            List<String> names =
-                    graph.missing().stream()
-                            .filter(it -> it.gap() == gap)
-                            .map(Missing::member)
-                            .toList();
+            List<String> names = graph.missing().stream()
+                    .filter(it -> it.gap() == gap)
+                    .map(Missing::member)
+                    .toList();
             if (!names.isEmpty()) {
-                String reason =
-                        switch (gap) {
-                            case SILENT, INVALID -> "no valid answer";
-                            case TOO_OLD -> "an earlier release";
-                            case TRUNCATED -> "too many services";
-                        };
-                lines.add(
-                        "Calls may be missing from %s of %s nodes (%s), such as %s."
-                                .formatted(names.size(), graph.asked(), reason, names.get(0)));
+                String reason = switch (gap) {
+                    case SILENT, INVALID -> "no valid answer";
+                    case TOO_OLD -> "an earlier release";
+                    case TRUNCATED -> "too many services";
+                };
+                lines.add("Calls may be missing from %s of %s nodes (%s), such as %s."
+                        .formatted(names.size(), graph.asked(), reason, names.get(0)));
             }
         }
         return lines;

@@ -13,7 +13,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.routing.Failover;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -60,7 +59,9 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
 
     /** Returns the names of all imported services, such as {@code orders--west}. */
     public static List<String> imported(Catalog catalog) {
-        return catalog.sites().stream().flatMap(site -> site.services().stream()).toList();
+        return catalog.sites().stream()
+                .flatMap(site -> site.services().stream())
+                .toList();
     }
 
     /** Returns the addresses of all members that are alive or suspect. */
@@ -88,14 +89,10 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
      */
     public Optional<Member> find(String text) {
         return members.stream()
-                .filter(
-                        member ->
-                                isAt(member.id(), text)
-                                        || member.instances().stream()
-                                                .anyMatch(instance -> isNamed(instance, text)))
-                .max(
-                        Comparator.comparing((Member member) -> member.status().isLive())
-                                .thenComparingLong(member -> member.id().generation()));
+                .filter(member -> isAt(member.id(), text)
+                        || member.instances().stream().anyMatch(instance -> isNamed(instance, text)))
+                .max(Comparator.comparing((Member member) -> member.status().isLive())
+                        .thenComparingLong(member -> member.id().generation()));
     }
 
     /**
@@ -116,14 +113,9 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
     public Optional<CatalogEntry> findImport(String text) {
         return imported(catalog).stream()
                 .flatMap(name -> catalog.all(name).stream())
-                .filter(
-                        entry ->
-                                isNamed(entry.instance(), text)
-                                        || text.equals(
-                                                ClientView.of(
-                                                                entry.instance().service(),
-                                                                entry.instance())
-                                                        .id()))
+                .filter(entry -> isNamed(entry.instance(), text)
+                        || text.equals(ClientView.of(entry.instance().service(), entry.instance())
+                                .id()))
                 .findFirst();
     }
 
@@ -147,17 +139,15 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
             if (!catalog.remote(service).isEmpty()) {
                 facts.put(
                         "service " + service,
-                        catalog.select(service)
-                                .failover()
-                                .map(Failover::text)
-                                .orElse("no calls leave this site"));
+                        catalog.select(service).failover().map(Failover::text).orElse("no calls leave this site"));
             }
             for (CatalogEntry entry : catalog.all(service)) {
                 // For an instance of another site, use the status that it has reported, even if
                 // that site is disconnected. A lost link then shows up as one change, rather than
                 // as one change per instance.
-                String status =
-                        entry.site().isEmpty() ? status(entry) : text(entry.instance().status());
+                String status = entry.site().isEmpty()
+                        ? status(entry)
+                        : text(entry.instance().status());
                 String version = entry.instance().version();
                 facts.put(
                         "instance " + entry.instance().name() + " at " + address(entry.instance()),
@@ -186,8 +176,6 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
     }
 
     static boolean isNamed(Instance instance, String text) {
-        return text.equals(instance.id())
-                || text.equals(instance.name())
-                || text.equals(address(instance));
+        return text.equals(instance.id()) || text.equals(instance.name()) || text.equals(address(instance));
     }
 }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.cli.internal;
 
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.model.Address;
-
 import java.util.List;
 
 /** Adds the default gossip port to node addresses that were given without a port. */
@@ -31,14 +30,10 @@ public final class DefaultPort {
     /** Adds the default port to a host without one. */
     public static String withPort(String given) {
         String text = withBrackets(given);
-        return text.endsWith("]") || !text.contains(":")
-                ? text + ":" + DefaultSeeds.FIRST_PORT
-                : text;
+        return text.endsWith("]") || !text.contains(":") ? text + ":" + DefaultSeeds.FIRST_PORT : text;
     }
 
     private static String withBrackets(String text) {
-        return !text.startsWith("[") && text.indexOf(':') != text.lastIndexOf(':')
-                ? "[" + text + "]"
-                : text;
+        return !text.startsWith("[") && text.indexOf(':') != text.lastIndexOf(':') ? "[" + text + "]" : text;
     }
 }

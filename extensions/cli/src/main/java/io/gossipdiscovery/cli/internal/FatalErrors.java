@@ -18,20 +18,16 @@ public final class FatalErrors {
     /** From now on, a fatal error on any thread ends the process. */
     public static void endProcess() {
         isEnabled = true;
-        Thread.setDefaultUncaughtExceptionHandler(
-                (thread, error) -> {
-                    check(error);
-                    error.printStackTrace();
-                });
+        Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
+            check(error);
+            error.printStackTrace();
+        });
     }
 
     static void check(Throwable error) {
-        if (isEnabled
-                && (error instanceof VirtualMachineError
-                        || error.getCause() instanceof VirtualMachineError)) {
+        if (isEnabled && (error instanceof VirtualMachineError || error.getCause() instanceof VirtualMachineError)) {
             try {
-                System.err.println(
-                        "The agent ends because of a fatal error. If the heap is full, raise -Xmx.");
+                System.err.println("The agent ends because of a fatal error. If the heap is full, raise -Xmx.");
                 error.printStackTrace();
             } finally {
                 Runtime.getRuntime().halt(EXIT_CODE);

@@ -1,7 +1,8 @@
 package io.gossipdiscovery.cli.internal;
 
 import io.gossipdiscovery.internal.common.TextSanitizer;
-
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.IMarkerFactory;
@@ -15,9 +16,6 @@ import org.slf4j.helpers.NOPMDCAdapter;
 import org.slf4j.spi.LoggingEventAware;
 import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
-
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 
 /**
  * An SLF4J provider that writes to standard error once a command has turned logging on. It replaces
@@ -94,27 +92,18 @@ public final class Log implements SLF4JServiceProvider {
         @Override
         public void log(LoggingEvent event) {
             handleNormalizedLoggingCall(
-                    event.getLevel(),
-                    null,
-                    event.getMessage(),
-                    event.getArgumentArray(),
-                    event.getThrowable());
+                    event.getLevel(), null, event.getMessage(), event.getArgumentArray(), event.getThrowable());
         }
 
         @Override
         protected void handleNormalizedLoggingCall(
-                Level level,
-                @Nullable Marker marker,
-                String pattern,
-                Object[] arguments,
-                @Nullable Throwable error) {
+                Level level, @Nullable Marker marker, String pattern, Object[] arguments, @Nullable Throwable error) {
             if (error != null) {
                 FatalErrors.check(error);
             }
             String text = String.valueOf(MessageFormatter.basicArrayFormat(pattern, arguments));
             Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-            System.err.println(
-                    now + " " + level + " gossip: " + TextSanitizer.escape(OptionNames.in(text)));
+            System.err.println(now + " " + level + " gossip: " + TextSanitizer.escape(OptionNames.in(text)));
             if (error != null) {
                 error.printStackTrace();
             }

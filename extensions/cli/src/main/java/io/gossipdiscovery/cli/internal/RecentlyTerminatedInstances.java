@@ -7,7 +7,6 @@ import io.gossipdiscovery.internal.report.history.TerminatedInstance;
 import io.gossipdiscovery.internal.report.history.TerminatedInstance.Cause;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -25,8 +24,7 @@ import java.util.TreeSet;
 public record RecentlyTerminatedInstances(List<TerminatedInstance> instances) {
     public static RecentlyTerminatedInstances of(ClusterClient cluster, ClusterView view)
             throws ClusterClient.NoAnswerException {
-        return new RecentlyTerminatedInstances(
-                cluster.askWitness(view, new ReadOnlyRequest.Terminated()));
+        return new RecentlyTerminatedInstances(cluster.askWitness(view, new ReadOnlyRequest.Terminated()));
     }
 
     /**
@@ -58,10 +56,7 @@ public record RecentlyTerminatedInstances(List<TerminatedInstance> instances) {
     /** Finds the latest instance with this id, name or address, or on a node at this address. */
     public Optional<TerminatedInstance> find(String text) {
         return instances.stream()
-                .filter(
-                        it ->
-                                ClusterView.isNamed(it.instance(), text)
-                                        || ClusterView.isAt(it.node(), text))
+                .filter(it -> ClusterView.isNamed(it.instance(), text) || ClusterView.isAt(it.node(), text))
                 .reduce((earlier, later) -> later);
     }
 
@@ -91,8 +86,7 @@ public record RecentlyTerminatedInstances(List<TerminatedInstance> instances) {
                 break;
             }
         }
-        return new MemberDetails(
-                report.member(), report.status(), isItsHistory ? steps : List.of());
+        return new MemberDetails(report.member(), report.status(), isItsHistory ? steps : List.of());
     }
 
     /**
@@ -108,16 +102,14 @@ public record RecentlyTerminatedInstances(List<TerminatedInstance> instances) {
      * reply)".
      */
     public static String how(TerminatedInstance ended) {
-        String verb =
-                switch (ended.cause()) {
-                    case DEREGISTERED -> "was deregistered";
-                    case LEFT -> "was stopped";
-                    case DIED -> "died";
-                    case REPLACED -> "was replaced by a new process";
-                    case UNKNOWN -> "was found to be gone";
-                };
-        String evidence =
-                ended.evidence() == null ? "" : " (" + ClusterView.text(ended.evidence()) + ")";
+        String verb = switch (ended.cause()) {
+            case DEREGISTERED -> "was deregistered";
+            case LEFT -> "was stopped";
+            case DIED -> "died";
+            case REPLACED -> "was replaced by a new process";
+            case UNKNOWN -> "was found to be gone";
+        };
+        String evidence = ended.evidence() == null ? "" : " (" + ClusterView.text(ended.evidence()) + ")";
         return verb + " at " + ended.at().truncatedTo(ChronoUnit.SECONDS) + evidence;
     }
 }

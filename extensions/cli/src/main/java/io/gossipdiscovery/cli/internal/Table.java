@@ -40,10 +40,9 @@ public final class Table {
         if (rows.isEmpty()) {
             return List.of("None");
         }
-        int[] used =
-                IntStream.range(0, columns.size())
-                        .filter(i -> rows.stream().anyMatch(row -> !text(row.get(i)).isEmpty()))
-                        .toArray();
+        int[] used = IntStream.range(0, columns.size())
+                .filter(i -> rows.stream().anyMatch(row -> !text(row.get(i)).isEmpty()))
+                .toArray();
         List<StringBuilder> lines = new ArrayList<>();
         for (int i = 0; i <= rows.size(); i++) {
             lines.add(new StringBuilder());

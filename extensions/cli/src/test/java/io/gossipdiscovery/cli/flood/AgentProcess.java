@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -47,35 +46,29 @@ final class AgentProcess implements AutoCloseable {
     final Path linkKey;
     private final Map<Port, InetSocketAddress> addresses = new EnumMap<>(Port.class);
 
-    AgentProcess(Path folder, String heap, Address seed, ExportingSite... sites)
-            throws IOException {
+    AgentProcess(Path folder, String heap, Address seed, ExportingSite... sites) throws IOException {
         linkKey = Files.writeString(folder.resolve("link-key"), "E".repeat(43) + "=");
         Files.writeString(folder.resolve("key"), CLUSTER_KEY);
         Files.write(folder.resolve("tokens"), List.of(GOOD_TOKEN, BAD_TOKEN));
-        String arguments =
-                """
+        String arguments = """
             agent --bind-port 0 --seed %s --key-file key --token-file tokens
             --consul 0 --dns 0 --prometheus 0 --site us --site-listen 0 --link eu --link-key-file link-key --export orders
-            """
-                        .formatted(seed);
-        List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                heap,
-                                "-jar",
-                                Path.of("target/gossip.jar").toAbsolutePath().toString()));
+            """.formatted(seed);
+        List<String> command = new ArrayList<>(List.of(
+                heap, "-jar", Path.of("target/gossip.jar").toAbsolutePath().toString()));
         command.addAll(List.of(arguments.split("\\s+")));
         for (ExportingSite site : sites) {
             command.addAll(site.agentOptions());
         }
-        process =
-                ChildProcess.start(
-                        ChildProcess.jvm(command).directory(folder.toFile()),
-                        folder.resolve("log"));
-        await().atMost(Witness.LIMIT)
-                .untilAsserted(() -> assertThat(log()).contains("prometheus at"));
+        process = ChildProcess.start(ChildProcess.jvm(command).directory(folder.toFile()), folder.resolve("log"));
+        await().atMost(Witness.LIMIT).untilAsserted(() -> assertThat(log()).contains("prometheus at"));
         for (Port port : Port.values()) {
-            String number = port.inLog.matcher(log()).results().findFirst().orElseThrow().group(1);
+            String number = port.inLog
+                    .matcher(log())
+                    .results()
+                    .findFirst()
+                    .orElseThrow()
+                    .group(1);
             addresses.put(port, new InetSocketAddress("127.0.0.1", Integer.parseInt(number)));
         }
         await().atMost(Witness.LIMIT)
@@ -101,8 +94,7 @@ final class AgentProcess implements AutoCloseable {
             socket.connect(address(port));
             socket.setSoTimeout((int) Witness.LIMIT.toMillis());
             socket.getOutputStream().write(request(token, line, "Connection: close\r\n"));
-            String text =
-                    new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String text = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (text.isEmpty()) {
                 throw new IOException("No answer to " + line);
             }

@@ -4,7 +4,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.sites.internal.LinkNode;
 import io.gossipdiscovery.sites.internal.link.SiteSettings;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,8 +27,7 @@ final class ExportingSite implements AutoCloseable {
         keyFile = Files.write(folder.resolve(name + ".key"), Base64.getEncoder().encode(key));
         node = RunningNode.start(NodeConfig.local().cluster(name).bind("127.0.0.1", 0));
         Map<String, String> own = Map.of("name", name, "listen", "0");
-        Map<String, String> toUs =
-                Map.of("site", "us", "key-file", keyFile.toString(), "export", service);
+        Map<String, String> toUs = Map.of("site", "us", "key-file", keyFile.toString(), "export", service);
         link = LinkNode.start(node, SiteSettings.parse(own, List.of(toUs)));
     }
 

@@ -2,7 +2,6 @@ package io.gossipdiscovery.cli.flood;
 
 import static io.gossipdiscovery.cli.flood.AgentProcess.BAD_TOKEN;
 import static io.gossipdiscovery.cli.flood.AgentProcess.request;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
@@ -13,14 +12,6 @@ import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.sites.internal.link.InstanceBatches;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -36,6 +27,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.FutureTask;
 import java.util.function.IntFunction;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * While a site fills its share of the agent and a client floods a port, a {@link Witness} uses all
@@ -59,21 +56,21 @@ class FloodIT {
     /** The number of instances of stock, which is the service that the floods ask for. */
     private static final int STOCK = 2000;
 
-    private static final Map<String, String> METADATA =
-            Map.ofEntries(
-                    Map.entry("management.port", "8080"),
-                    Map.entry("zone", "eu-west-1a"),
-                    Map.entry("version", "2.14.1"),
-                    Map.entry("team", "logistics"),
-                    Map.entry("profile", "production"),
-                    Map.entry("git-commit", "9fceb02"),
-                    Map.entry("description", "x".repeat(500)));
+    private static final Map<String, String> METADATA = Map.ofEntries(
+            Map.entry("management.port", "8080"),
+            Map.entry("zone", "eu-west-1a"),
+            Map.entry("version", "2.14.1"),
+            Map.entry("team", "logistics"),
+            Map.entry("profile", "production"),
+            Map.entry("git-commit", "9fceb02"),
+            Map.entry("description", "x".repeat(500)));
 
     private final RunningNode member =
-            RunningNode.start(
-                    NodeConfig.local().bind("127.0.0.1", 0).key(AgentProcess.CLUSTER_KEY));
+            RunningNode.start(NodeConfig.local().bind("127.0.0.1", 0).key(AgentProcess.CLUSTER_KEY));
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private AgentProcess agent;
 
     /** Opens many connections to a port, sends some bytes on each, and reads nothing. */
@@ -122,11 +119,7 @@ class FloodIT {
     }
 
     private static void register(
-            RunningNode node,
-            String service,
-            String network,
-            int count,
-            Map<String, String> metadata) {
+            RunningNode node, String service, String network, int count, Map<String, String> metadata) {
         for (int i = 0; i < count; i++) {
             String host = network + i / 250 + "." + i % 250;
             Instance instance =
@@ -140,8 +133,8 @@ class FloodIT {
     }
 
     private int countListed(String service) throws IOException {
-        String list =
-                agent.send(Port.CONSUL, BAD_TOKEN, "GET /v1/catalog/service/" + service).text();
+        String list = agent.send(Port.CONSUL, BAD_TOKEN, "GET /v1/catalog/service/" + service)
+                .text();
         return list.split("\"ServiceID\"").length - 1;
     }
 
@@ -151,56 +144,42 @@ class FloodIT {
             floods.add(new Flood("a stranger's mixed requests", port, FloodIT::ofStranger));
         }
         byte[] query = Witness.dnsQuery("stock").toWire();
-        floods.add(
-                new Flood(
-                        "large DNS answers",
-                        Port.DNS,
-                        i ->
-                                ByteBuffer.allocate(2 + query.length)
-                                        .putShort((short) query.length)
-                                        .put(query)
-                                        .array()));
-        floods.add(
-                new Flood(
-                        "unfinished packets",
-                        Port.GOSSIP,
-                        i ->
-                                ByteBuffer.allocate(50_000)
-                                        .put(bytes("GDS1"))
-                                        .putInt(1 << 20)
-                                        .array()));
+        floods.add(new Flood(
+                "large DNS answers",
+                Port.DNS,
+                i -> ByteBuffer.allocate(2 + query.length)
+                        .putShort((short) query.length)
+                        .put(query)
+                        .array()));
+        floods.add(new Flood(
+                "unfinished packets",
+                Port.GOSSIP,
+                i -> ByteBuffer.allocate(50_000)
+                        .put(bytes("GDS1"))
+                        .putInt(1 << 20)
+                        .array()));
         floods.add(new Flood("unread lists", Port.CONSUL, FloodIT::listRequest));
-        floods.add(
-                new Flood(
-                        "unread targets",
-                        Port.PROMETHEUS,
-                        i -> request(BAD_TOKEN, "GET /prometheus", "")));
+        floods.add(new Flood("unread targets", Port.PROMETHEUS, i -> request(BAD_TOKEN, "GET /prometheus", "")));
         floods.add(new Flood("blocking queries", Port.CONSUL, blockingQueries()));
         return floods;
     }
 
     private static byte[] listRequest(int number) {
-        String route =
-                switch (number % 4) {
-                    case 0 -> "agent/services";
-                    case 1 -> "health/state/any";
-                    case 2 -> "health/service/stock";
-                    default -> "health/service/unknown" + number;
-                };
+        String route = switch (number % 4) {
+            case 0 -> "agent/services";
+            case 1 -> "health/state/any";
+            case 2 -> "health/service/stock";
+            default -> "health/service/unknown" + number;
+        };
         return request(BAD_TOKEN, "GET /v1/" + route, "");
     }
 
     private static byte[] ofStranger(int number) {
         return switch (number % 5) {
             case 0 -> new byte[0];
-            case 1 ->
-                    request(
-                            "guess" + number,
-                            "GET /v1/agent/services",
-                            "X: " + "x".repeat(7900) + "\r\n");
+            case 1 -> request("guess" + number, "GET /v1/agent/services", "X: " + "x".repeat(7900) + "\r\n");
             case 2 -> bytes("GET / HTTP/1.1\r\n" + "a:b\r\n".repeat(1500));
-            case 3 ->
-                    bytes("POST / HTTP/1.1\r\nContent-Length: 65000\r\n\r\n" + "x".repeat(60_000));
+            case 3 -> bytes("POST / HTTP/1.1\r\nContent-Length: 65000\r\n\r\n" + "x".repeat(60_000));
             default -> request("", "GET /health", "");
         };
     }
@@ -210,40 +189,33 @@ class FloodIT {
      * working.
      */
     private IntFunction<byte[]> blockingQueries() throws IOException {
-        String headers = agent.send(Port.CONSUL, BAD_TOKEN, "HEAD /v1/health/service/stock").text();
+        String headers = agent.send(Port.CONSUL, BAD_TOKEN, "HEAD /v1/health/service/stock")
+                .text();
         String index = headers.replaceFirst("(?s).*X-Consul-Index: (\\d+).*", "$1");
-        List<String> routes =
-                List.of(
-                        "health/service/stock?",
-                        "health/service/stock?passing",
-                        "catalog/service/stock?",
-                        "health/checks/stock?",
-                        "health/service/stock?tag=%d");
-        return i ->
-                request(
-                        BAD_TOKEN,
-                        "GET /v1/"
-                                + routes.get(i % 5).formatted(i)
-                                + "&index="
-                                + index
-                                + (i % 2 == 0 ? "&wait=100ms" : ""),
-                        "");
+        List<String> routes = List.of(
+                "health/service/stock?",
+                "health/service/stock?passing",
+                "catalog/service/stock?",
+                "health/checks/stock?",
+                "health/service/stock?tag=%d");
+        return i -> request(
+                BAD_TOKEN,
+                "GET /v1/" + routes.get(i % 5).formatted(i) + "&index=" + index + (i % 2 == 0 ? "&wait=100ms" : ""),
+                "");
     }
 
     private void run(Flood flood, Witness witness) throws Exception {
         Deque<SocketChannel> open = new ConcurrentLinkedDeque<>();
-        FutureTask<Void> sender =
-                new FutureTask<>(
-                        () -> {
-                            for (int i = 0; i < CONNECTIONS; i++) {
-                                open.add(SocketChannel.open());
-                                send(flood, i, open.getLast());
-                                if (i >= MAX_OPEN) {
-                                    open.remove().close();
-                                }
-                            }
-                            return null;
-                        });
+        FutureTask<Void> sender = new FutureTask<>(() -> {
+            for (int i = 0; i < CONNECTIONS; i++) {
+                open.add(SocketChannel.open());
+                send(flood, i, open.getLast());
+                if (i >= MAX_OPEN) {
+                    open.remove().close();
+                }
+            }
+            return null;
+        });
         new Thread(sender).start();
         try {
             int rounds = 0;
@@ -252,9 +224,7 @@ class FloodIT {
                 witness.useAllPorts();
             }
             sender.get();
-            System.out.printf(
-                    "%s at %s: the witness has completed %d rounds%n",
-                    flood.name, flood.port, rounds);
+            System.out.printf("%s at %s: the witness has completed %d rounds%n", flood.name, flood.port, rounds);
         } finally {
             sender.cancel(true);
             for (SocketChannel channel : open) {

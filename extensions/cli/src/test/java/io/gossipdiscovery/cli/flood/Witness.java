@@ -1,7 +1,6 @@
 package io.gossipdiscovery.cli.flood;
 
 import static io.gossipdiscovery.cli.flood.AgentProcess.GOOD_TOKEN;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,7 +10,10 @@ import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.sites.internal.LinkNode;
 import io.gossipdiscovery.sites.internal.link.SiteSettings;
-
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -19,11 +21,6 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
-
-import java.io.IOException;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 
 /**
  * A well-behaved user of each port: a client with a token, a member of the cluster, a site that
@@ -45,16 +42,15 @@ final class Witness implements AutoCloseable {
         this.agent = agent;
         this.member = member;
         exporter = ledgerSite.node;
-        Map<String, String> toUs =
-                Map.of(
-                        "site",
-                        "us",
-                        "key-file",
-                        agent.linkKey.toString(),
-                        "import",
-                        "orders",
-                        "url",
-                        "http://127.0.0.1:" + agent.address(Port.LINK).getPort());
+        Map<String, String> toUs = Map.of(
+                "site",
+                "us",
+                "key-file",
+                agent.linkKey.toString(),
+                "import",
+                "orders",
+                "url",
+                "http://127.0.0.1:" + agent.address(Port.LINK).getPort());
         link = LinkNode.start(otherSite, SiteSettings.parse(Map.of("name", "eu"), List.of(toUs)));
     }
 
@@ -82,10 +78,7 @@ final class Witness implements AutoCloseable {
 
     static Message dnsQuery(String service) {
         return Message.newQuery(
-                Record.newRecord(
-                        Name.fromConstantString(service + ".service.consul."),
-                        Type.SRV,
-                        DClass.IN));
+                Record.newRecord(Name.fromConstantString(service + ".service.consul."), Type.SRV, DClass.IN));
     }
 
     private String ask(Port port, String request) throws IOException {
@@ -97,10 +90,8 @@ final class Witness implements AutoCloseable {
     private static void awaitListed(RunningNode node, String service, String id) {
         await(service)
                 .atMost(LIMIT)
-                .until(
-                        () ->
-                                node.select(service).instances().stream()
-                                        .anyMatch(it -> it.id().equals(id)));
+                .until(() -> node.select(service).instances().stream()
+                        .anyMatch(it -> it.id().equals(id)));
     }
 
     @Override

@@ -10,7 +10,6 @@ class OptionNamesTest {
         assertThat(
                         OptionNames.in(
                                 "Check the address (gossip.discovery.registration.host and port). Otherwise set advertise.address and advertise.port."))
-                .isEqualTo(
-                        "Check the address (--service). Otherwise set --advertise and --advertise-port.");
+                .isEqualTo("Check the address (--service). Otherwise set --advertise and --advertise-port.");
     }
 }

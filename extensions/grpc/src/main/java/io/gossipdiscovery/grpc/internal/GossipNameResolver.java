@@ -9,14 +9,12 @@ import io.grpc.NameResolver;
 import io.grpc.Status;
 import io.grpc.StatusOr;
 import io.grpc.SynchronizationContext;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves a service name to addresses for a gRPC channel, and updates them whenever the catalog
@@ -92,11 +90,10 @@ final class GossipNameResolver extends NameResolver {
         isOutdated = isLookingUp;
         if (!isLookingUp) {
             isLookingUp = true;
-            executor.execute(
-                    () -> {
-                        ResolvedInstances found = lookUp();
-                        context.execute(() -> lookedUp(found));
-                    });
+            executor.execute(() -> {
+                ResolvedInstances found = lookUp();
+                context.execute(() -> lookedUp(found));
+            });
         }
     }
 
@@ -127,13 +124,8 @@ final class GossipNameResolver extends NameResolver {
         }
         retry.close();
         if (!found.isComplete()) {
-            retry =
-                    context.schedule(
-                                    this::refresh,
-                                    RETRY_SECONDS,
-                                    TimeUnit.SECONDS,
-                                    args.getScheduledExecutorService())
-                            ::cancel;
+            retry = context.schedule(this::refresh, RETRY_SECONDS, TimeUnit.SECONDS, args.getScheduledExecutorService())
+                    ::cancel;
         }
         source.node().ifPresent(this::watch);
         if (isOutdated) {
@@ -164,10 +156,8 @@ final class GossipNameResolver extends NameResolver {
         if (last != null && !last.groups().isEmpty()) {
             dropConnections(listener);
         }
-        listener.onError(
-                Status.UNAVAILABLE.withDescription(
-                        "Service '%s' has no instance to call. %s"
-                                .formatted(service, found.problem())));
+        listener.onError(Status.UNAVAILABLE.withDescription(
+                "Service '%s' has no instance to call. %s".formatted(service, found.problem())));
     }
 
     /**

@@ -2,10 +2,8 @@ package io.gossipdiscovery.grpc.internal;
 
 import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;
-
-import org.jspecify.annotations.Nullable;
-
 import java.net.URI;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Provides the name resolver for targets such as {@code gossip:///orders}. gRPC finds this
@@ -26,12 +24,11 @@ public final class GossipNameResolverProvider extends NameResolverProvider {
         }
         InstanceSource source = args.getArg(InstanceSource.KEY);
         if (source == null) {
-            throw new IllegalArgumentException(
-                    "The channel to '"
-                            + target
-                            + "' has no node. Build it with GossipChannels.newBuilder. With Spring,"
-                            + " use GrpcChannelFactory, and do not set gossip.discovery.enabled to"
-                            + " false.");
+            throw new IllegalArgumentException("The channel to '"
+                    + target
+                    + "' has no node. Build it with GossipChannels.newBuilder. With Spring,"
+                    + " use GrpcChannelFactory, and do not set gossip.discovery.enabled to"
+                    + " false.");
         }
         return new GossipNameResolver(target.getPath().substring(1), source, args);
     }

@@ -13,9 +13,6 @@ import io.grpc.LoadBalancer;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.Status;
 import io.grpc.util.ForwardingLoadBalancerHelper;
-
-import org.jspecify.annotations.Nullable;
-
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The gRPC load balancing policy that lets a {@link Balancer} choose the server for each call.
@@ -69,29 +67,22 @@ final class GossipPolicy extends LoadBalancer {
     @Override
     public Status acceptResolvedAddresses(ResolvedAddresses resolved) {
         ResolvedInstances found = resolved.getAttributes().get(ResolvedInstances.KEY);
-        ResolvedInstances latest =
-                found == null ? ResolvedInstances.ofOtherResolver(resolved.getAddresses()) : found;
+        ResolvedInstances latest = found == null ? ResolvedInstances.ofOtherResolver(resolved.getAddresses()) : found;
         Map<EquivalentAddressGroup, Server> before = new HashMap<>(servers);
         servers = new HashMap<>();
         candidates = new ArrayList<>();
         for (Candidate<EquivalentAddressGroup> it : latest.candidates()) {
-            Server server =
-                    servers.computeIfAbsent(
-                            it.instance(),
-                            group ->
-                                    Objects.requireNonNullElseGet(
-                                            before.remove(group), () -> new Server(group)));
+            Server server = servers.computeIfAbsent(
+                    it.instance(),
+                    group -> Objects.requireNonNullElseGet(before.remove(group), () -> new Server(group)));
             candidates.add(it.withInstance(server));
         }
         isUpdating = true;
         before.values().forEach(gone -> gone.policy.shutdown());
-        servers.forEach(
-                (group, server) ->
-                        server.policy.acceptResolvedAddresses(
-                                resolved.toBuilder()
-                                        .setAddresses(List.of(group))
-                                        .setLoadBalancingPolicyConfig(null)
-                                        .build()));
+        servers.forEach((group, server) -> server.policy.acceptResolvedAddresses(resolved.toBuilder()
+                .setAddresses(List.of(group))
+                .setLoadBalancingPolicyConfig(null)
+                .build()));
         isUpdating = false;
         update();
         return Status.OK;
@@ -109,12 +100,9 @@ final class GossipPolicy extends LoadBalancer {
             String service = target.substring(target.lastIndexOf('/') + 1);
             watchedBy = node;
             watches.forEach(Subscription::close);
-            watches =
-                    List.of(
-                            running.diagnostics()
-                                    .add(new PortCheckScheduler.NamedBalancer(service, unaryCalls)),
-                            running.diagnostics()
-                                    .add(new PortCheckScheduler.NamedBalancer(service, streams)));
+            watches = List.of(
+                    running.diagnostics().add(new PortCheckScheduler.NamedBalancer(service, unaryCalls)),
+                    running.diagnostics().add(new PortCheckScheduler.NamedBalancer(service, streams)));
         }
     }
 
@@ -123,43 +111,36 @@ final class GossipPolicy extends LoadBalancer {
      * instance.
      */
     private void failCalls(SubchannelPicker failing) {
-        helper.updateBalancingState(
-                ConnectivityState.TRANSIENT_FAILURE,
-                new SubchannelPicker() {
-                    @Override
-                    public PickResult pickSubchannel(PickSubchannelArgs args) {
-                        unaryCalls.foundNoInstance(nanoClock.getAsLong());
-                        return failing.pickSubchannel(args);
-                    }
-                });
+        helper.updateBalancingState(ConnectivityState.TRANSIENT_FAILURE, new SubchannelPicker() {
+            @Override
+            public PickResult pickSubchannel(PickSubchannelArgs args) {
+                unaryCalls.foundNoInstance(nanoClock.getAsLong());
+                return failing.pickSubchannel(args);
+            }
+        });
     }
 
     private void update() {
         reportToNode();
-        List<Candidate<Server>> ready =
-                candidates.stream()
-                        .filter(it -> it.instance().state == ConnectivityState.READY)
-                        .toList();
+        List<Candidate<Server>> ready = candidates.stream()
+                .filter(it -> it.instance().state == ConnectivityState.READY)
+                .toList();
         unaryCalls.update(ready, nanoClock.getAsLong());
         streams.update(ready, nanoClock.getAsLong());
         // Find the highest-priority server whose connection has not failed. If no server of that
         // priority is ready yet, calls wait instead of going to a lower priority.
-        Candidate<Server> best =
-                candidates.stream()
-                        .filter(it -> it.instance().state != ConnectivityState.TRANSIENT_FAILURE)
-                        .min(Comparator.comparing(Candidate::priority))
-                        .orElse(null);
+        Candidate<Server> best = candidates.stream()
+                .filter(it -> it.instance().state != ConnectivityState.TRANSIENT_FAILURE)
+                .min(Comparator.comparing(Candidate::priority))
+                .orElse(null);
         if (best == null && !candidates.isEmpty()) {
             failCalls(candidates.get(0).instance().picker);
-        } else if (best != null
-                && ready.stream().anyMatch(it -> it.priority() == best.priority())) {
+        } else if (best != null && ready.stream().anyMatch(it -> it.priority() == best.priority())) {
             helper.updateBalancingState(
                     ConnectivityState.READY,
-                    new GossipSubchannelPicker(
-                            unaryCalls, streams, helper.getAuthority(), nanoClock));
+                    new GossipSubchannelPicker(unaryCalls, streams, helper.getAuthority(), nanoClock));
         } else {
-            helper.updateBalancingState(
-                    ConnectivityState.CONNECTING, new FixedResultPicker(PickResult.withNoResult()));
+            helper.updateBalancingState(ConnectivityState.CONNECTING, new FixedResultPicker(PickResult.withNoResult()));
         }
     }
 
@@ -196,15 +177,12 @@ final class GossipPolicy extends LoadBalancer {
 
         private Server(EquivalentAddressGroup group) {
             this.group = group;
-            this.target =
-                    group.getAddresses().get(0) instanceof InetSocketAddress address
-                            ? new Target(address.getHostString(), address.getPort())
-                            : new Target(group.toString(), 0);
-            this.policy =
-                    Objects.requireNonNull(
-                                    LoadBalancerRegistry.getDefaultRegistry()
-                                            .getProvider("round_robin"))
-                            .newLoadBalancer(this);
+            this.target = group.getAddresses().get(0) instanceof InetSocketAddress address
+                    ? new Target(address.getHostString(), address.getPort())
+                    : new Target(group.toString(), 0);
+            this.policy = Objects.requireNonNull(
+                            LoadBalancerRegistry.getDefaultRegistry().getProvider("round_robin"))
+                    .newLoadBalancer(this);
         }
 
         PickResult pick(PickSubchannelArgs args) {

@@ -2,7 +2,6 @@ package io.gossipdiscovery.grpc.internal;
 
 import io.grpc.LoadBalancer;
 import io.grpc.LoadBalancerProvider;
-
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Gives gRPC the load balancing policy {@code gossip}. gRPC finds it with a service loader. */
@@ -14,9 +13,7 @@ public final class GossipPolicyProvider extends LoadBalancerProvider {
 
     /** Returns the name of the default policy for a target. */
     public static String policyFor(String target) {
-        return target.regionMatches(true, 0, "gossip:", 0, "gossip:".length())
-                ? NAME
-                : "round_robin";
+        return target.regionMatches(true, 0, "gossip:", 0, "gossip:".length()) ? NAME : "round_robin";
     }
 
     @Override

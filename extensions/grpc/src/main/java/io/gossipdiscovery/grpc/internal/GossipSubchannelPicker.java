@@ -15,12 +15,10 @@ import io.grpc.LoadBalancer.SubchannelPicker;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * The gRPC picker of the {@code gossip} policy. It lets a {@link Balancer} choose the server for
@@ -35,10 +33,7 @@ final class GossipSubchannelPicker extends SubchannelPicker {
     private final LongSupplier nanoClock;
 
     GossipSubchannelPicker(
-            Balancer<Server> unaryCalls,
-            Balancer<Server> streams,
-            String service,
-            LongSupplier nanoClock) {
+            Balancer<Server> unaryCalls, Balancer<Server> streams, String service, LongSupplier nanoClock) {
         this.unaryCalls = unaryCalls;
         this.streams = streams;
         this.service = service;
@@ -59,16 +54,14 @@ final class GossipSubchannelPicker extends SubchannelPicker {
         }
         // Count the call as started only when its stream is created, because gRPC may discard a
         // pick.
-        return result.copyWithStreamTracerFactory(
-                new ClientStreamTracer.Factory() {
-                    @Override
-                    public ClientStreamTracer newClientStreamTracer(
-                            ClientStreamTracer.StreamInfo info, Metadata headers) {
-                        return isUnary
-                                ? new UnaryTracer(server, info.getCallOptions().getDeadline())
-                                : new StreamTracer(server);
-                    }
-                });
+        return result.copyWithStreamTracerFactory(new ClientStreamTracer.Factory() {
+            @Override
+            public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata headers) {
+                return isUnary
+                        ? new UnaryTracer(server, info.getCallOptions().getDeadline())
+                        : new StreamTracer(server);
+            }
+        });
     }
 
     private final class UnaryTracer extends ClientStreamTracer {
@@ -85,9 +78,8 @@ final class GossipSubchannelPicker extends SubchannelPicker {
         public void streamClosed(Status status) {
             // A channel with retries enabled reports an expired deadline as CANCELLED. Treat that
             // status as a timeout if the deadline has passed.
-            boolean isLate =
-                    status.getCode() == Status.Code.CANCELLED
-                            && (hasPassed(deadline) || hasPassed(context.getDeadline()));
+            boolean isLate = status.getCode() == Status.Code.CANCELLED
+                    && (hasPassed(deadline) || hasPassed(context.getDeadline()));
             call.end(isLate ? Outcome.TIMEOUT : outcomeOf(status.getCode()), nanoClock.getAsLong());
             unaryCalls.takeEvents(GossipSubchannelPicker.this::log);
         }
@@ -136,16 +128,10 @@ final class GossipSubchannelPicker extends SubchannelPicker {
 
     private void log(BalancerEvent event) {
         switch (event.kind()) {
-            case OUTLIER_FOUND ->
-                    log.warn("{} at {} is an outlier: {}", service, event.target(), event.text());
+            case OUTLIER_FOUND -> log.warn("{} at {} is an outlier: {}", service, event.target(), event.text());
             case OUTLIER_CLEARED ->
-                    log.info(
-                            "{} at {} is no longer an outlier: {}",
-                            service,
-                            event.target(),
-                            event.text());
-            case FAILOVER_STARTED ->
-                    log.warn("Calls to {} leave this site: {}", service, event.text());
+                log.info("{} at {} is no longer an outlier: {}", service, event.target(), event.text());
+            case FAILOVER_STARTED -> log.warn("Calls to {} leave this site: {}", service, event.text());
             case FAILOVER_ENDED -> log.info("Calls to {} no longer leave this site", service);
             default -> {}
         }

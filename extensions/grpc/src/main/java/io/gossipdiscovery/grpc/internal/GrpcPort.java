@@ -2,7 +2,6 @@ package io.gossipdiscovery.grpc.internal;
 
 import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.Instance;
-
 import java.util.HashMap;
 import java.util.Map;
 

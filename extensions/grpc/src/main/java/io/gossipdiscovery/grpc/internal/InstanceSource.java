@@ -8,7 +8,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.NameResolver;
-
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,8 +21,7 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 public final class InstanceSource {
-    static final NameResolver.Args.Key<InstanceSource> KEY =
-            NameResolver.Args.Key.create("gossip-discovery");
+    static final NameResolver.Args.Key<InstanceSource> KEY = NameResolver.Args.Key.create("gossip-discovery");
 
     private final Function<String, Catalog> catalog;
     private final Supplier<Optional<GossipDiscovery>> node;
@@ -38,18 +36,13 @@ public final class InstanceSource {
      * @param node returns the running node, and does not block
      */
     public InstanceSource(
-            Function<String, Catalog> catalog,
-            Supplier<Optional<GossipDiscovery>> node,
-            Predicate<Instance> filter) {
+            Function<String, Catalog> catalog, Supplier<Optional<GossipDiscovery>> node, Predicate<Instance> filter) {
         this.catalog = catalog;
         this.node = node;
         // Exclude instances without a gRPC port before the router ranks them. Otherwise, it could
         // select a healthy HTTP-only instance and drop a draining instance that does serve gRPC.
         this.router =
-                Router.create()
-                        .withFilter(filter)
-                        .withInstancesWithoutPort()
-                        .withFilter(it -> GrpcPort.of(it) > 0);
+                Router.create().withFilter(filter).withInstancesWithoutPort().withFilter(it -> GrpcPort.of(it) > 0);
     }
 
     /** Makes a channel use this source, if its target is {@code gossip:///service}. */

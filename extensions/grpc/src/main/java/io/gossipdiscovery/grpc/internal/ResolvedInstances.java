@@ -8,7 +8,6 @@ import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
-
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -76,8 +75,7 @@ record ResolvedInstances(
             candidates.forEach(it -> groups.add(it.instance()));
         }
         if (!groups.isEmpty()) {
-            return new ResolvedInstances(
-                    groups.stream().distinct().toList(), candidates, "", isComplete);
+            return new ResolvedInstances(groups.stream().distinct().toList(), candidates, "", isComplete);
         }
         for (var leftOut : List.of(selection.leftOut(), selection.remoteLeftOut())) {
             leftOut.forEach((entry, reason) -> reasons.add(explain(entry.instance(), reason)));
@@ -102,8 +100,6 @@ record ResolvedInstances(
                 + ": "
                 + (GrpcPort.of(instance) > 0
                         ? reason.text()
-                        : "it registers no gRPC port (metadata "
-                                + GrpcPort.KEY
-                                + ", or scheme grpc)");
+                        : "it registers no gRPC port (metadata " + GrpcPort.KEY + ", or scheme grpc)");
     }
 }

@@ -5,13 +5,11 @@ import io.gossipdiscovery.grpc.internal.InstanceSource;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.grpc.ManagedChannelBuilder;
-
+import java.util.function.Predicate;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
-
-import java.util.function.Predicate;
 
 /**
  * Lets each Spring gRPC channel look up instances through the application's gossip node. Restarting
@@ -39,8 +37,7 @@ final class ChannelCustomizer<T extends ManagedChannelBuilder<T>>
         String configured = environment.getProperty(CHANNELS + target + ".target");
         String channel = configured == null ? "default" : target;
         String policy = GossipPolicyProvider.policyFor(configured == null ? target : configured);
-        if (!policy.equals("round_robin")
-                && !environment.containsProperty(CHANNELS + channel + POLICY)) {
+        if (!policy.equals("round_robin") && !environment.containsProperty(CHANNELS + channel + POLICY)) {
             builder.defaultLoadBalancingPolicy(policy);
         }
     }

@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.grpc;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.node.GossipNode;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -34,9 +33,8 @@ public final class GossipGrpcClientAutoConfiguration {
             ObjectProvider<GossipDiscoveryClient> client,
             ObjectProvider<InstanceFilter> filters,
             Environment environment) {
-        GossipDiscoveryClient filtered =
-                client.getIfUnique(
-                        () -> new GossipDiscoveryClient(node, 0, filters.orderedStream().toList()));
+        GossipDiscoveryClient filtered = client.getIfUnique(
+                () -> new GossipDiscoveryClient(node, 0, filters.orderedStream().toList()));
         return new ChannelCustomizer<>(node, filtered.filter(), environment);
     }
 }

@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.grpc;
 import io.gossipdiscovery.spring.autoconfigure.ConditionalOnGossipDiscoveryEnabled;
 import io.gossipdiscovery.spring.registration.RegisteredServer;
 import io.grpc.BindableService;
-
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -22,8 +21,7 @@ import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
  */
 // This is deliberately not ordered after Spring Boot's gRPC server configuration, because that
 // would make Boot's configuration run earlier than usual.
-@AutoConfiguration(
-        beforeName = "io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration")
+@AutoConfiguration(beforeName = "io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration")
 @ConditionalOnClass({RegisteredServer.class, GrpcServerLifecycle.class})
 @ConditionalOnGossipDiscoveryEnabled
 @ConditionalOnProperty(name = "spring.grpc.server.enabled", matchIfMissing = true)

@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.grpc;
 import io.gossipdiscovery.grpc.internal.GrpcPort;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.registration.RegisteredServer;
-
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
@@ -13,8 +12,7 @@ import org.springframework.util.ClassUtils;
 /** Adds the port of the running gRPC server to the instance of this application. */
 final class RegisteredGrpcServer implements RegisteredServer, Ordered {
     private static final String SERVLET = "io.grpc.servlet.jakarta.GrpcServlet";
-    private static final String SERVLET_REGISTRATION =
-            "org.springframework.boot.grpc.server.GrpcServletRegistration";
+    private static final String SERVLET_REGISTRATION = "org.springframework.boot.grpc.server.GrpcServletRegistration";
 
     private final ApplicationContext context;
 
@@ -55,8 +53,7 @@ final class RegisteredGrpcServer implements RegisteredServer, Ordered {
 
     private boolean isServlet() {
         ClassLoader loader = context.getClassLoader();
-        if (!ClassUtils.isPresent(SERVLET, loader)
-                || !ClassUtils.isPresent(SERVLET_REGISTRATION, loader)) {
+        if (!ClassUtils.isPresent(SERVLET, loader) || !ClassUtils.isPresent(SERVLET_REGISTRATION, loader)) {
             return false;
         }
         Class<?> registration = ClassUtils.resolveClassName(SERVLET_REGISTRATION, loader);

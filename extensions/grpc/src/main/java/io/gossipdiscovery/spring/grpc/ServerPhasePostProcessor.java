@@ -1,13 +1,11 @@
 package io.gossipdiscovery.spring.grpc;
 
 import io.gossipdiscovery.spring.registration.RegisteredServer;
-
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
-
-import java.time.Duration;
 
 /**
  * Moves gRPC servers to the lifecycle phase {@link RegisteredServer#PHASE}, so that they stop only
@@ -19,8 +17,7 @@ final class ServerPhasePostProcessor implements BeanPostProcessor {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        if (!(bean instanceof GrpcServerLifecycle server)
-                || server.getPhase() <= RegisteredServer.PHASE) {
+        if (!(bean instanceof GrpcServerLifecycle server) || server.getPhase() <= RegisteredServer.PHASE) {
             return bean;
         }
         if (server.getClass() == GrpcServerLifecycle.class) {

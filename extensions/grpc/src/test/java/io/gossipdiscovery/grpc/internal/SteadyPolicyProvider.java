@@ -2,7 +2,6 @@ package io.gossipdiscovery.grpc.internal;
 
 import io.grpc.LoadBalancer;
 import io.grpc.LoadBalancerProvider;
-
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -29,7 +28,6 @@ public final class SteadyPolicyProvider extends LoadBalancerProvider {
     @Override
     public LoadBalancer newLoadBalancer(LoadBalancer.Helper helper) {
         AtomicLong nanos = new AtomicLong();
-        return new GossipPolicy(
-                helper, () -> nanos.addAndGet(1_000_000), new Random(1)::nextDouble);
+        return new GossipPolicy(helper, () -> nanos.addAndGet(1_000_000), new Random(1)::nextDouble);
     }
 }

@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.grpc;
 import static io.gossipdiscovery.grpc.Names.await;
 import static io.gossipdiscovery.grpc.Names.awaitTurns;
 import static io.gossipdiscovery.grpc.Names.awaitUnavailable;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
@@ -18,7 +17,19 @@ import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
-
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,20 +48,6 @@ import org.springframework.grpc.client.GrpcChannelFactory;
 import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
 import org.springframework.grpc.server.lifecycle.GrpcServerShutdownEvent;
 import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
-
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Queue;
-import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 
 /** Real applications with Spring Boot's gRPC starters, on loopback. */
 @Tag("slow")
@@ -95,8 +92,7 @@ class SpringGrpcTest {
 
     @Test
     void theServerRunsForAsLongAsItIsRegisteredAlsoAfterARestart() {
-        ConfigurableApplicationContext server =
-                server(cluster, "a", "spring.main.lazy-initialization=true");
+        ConfigurableApplicationContext server = server(cluster, "a", "spring.main.lazy-initialization=true");
         Instance first = registered(server);
         assertThat(first.port()).isEqualTo(grpcPort(server));
         assertThat(first.metadata()).isEqualTo(Map.of("scheme", "grpc"));
@@ -107,8 +103,7 @@ class SpringGrpcTest {
         server.stop();
         server.start();
 
-        assertThat(watcher.seen)
-                .containsExactly("started with []", "stops with []", "started with []");
+        assertThat(watcher.seen).containsExactly("started with []", "stops with []", "started with []");
         assertThat(registered(server).port()).isEqualTo(grpcPort(server));
         awaitTurns(orders, "a");
         // The channel follows the new node.
@@ -118,11 +113,9 @@ class SpringGrpcTest {
 
     @Test
     void besideAWebServerThePortIsMetadataAndFiltersApply() {
-        ConfigurableApplicationContext web =
-                server(cluster, "web", "spring.main.web-application-type=servlet");
+        ConfigurableApplicationContext web = server(cluster, "web", "spring.main.web-application-type=servlet");
         Instance instance = registered(web);
-        assertThat(instance.port())
-                .isEqualTo(web.getEnvironment().getProperty("local.server.port", Integer.class));
+        assertThat(instance.port()).isEqualTo(web.getEnvironment().getProperty("local.server.port", Integer.class));
         assertThat(instance.metadata())
                 .containsEntry("gRPC_port", String.valueOf(grpcPort(web)))
                 .doesNotContainKey("scheme");
@@ -136,11 +129,7 @@ class SpringGrpcTest {
     @Test
     void aPortFromThePropertiesWins() {
         ConfigurableApplicationContext mapped =
-                server(
-                        cluster,
-                        "a",
-                        "gossip.discovery.registration.port=80",
-                        "gossip.discovery.metadata.gRPC_port=90");
+                server(cluster, "a", "gossip.discovery.registration.port=80", "gossip.discovery.metadata.gRPC_port=90");
 
         assertThat(registered(mapped).port()).isEqualTo(80);
         assertThat(registered(mapped).metadata()).isEqualTo(Map.of("gRPC_port", "90"));
@@ -175,11 +164,8 @@ class SpringGrpcTest {
 
     @Test
     void aChannelCanBeCreatedWhileGossipIsSwitchedOff() {
-        ConfigurableApplicationContext caller =
-                start(
-                        cluster,
-                        "gossip.discovery.enabled=false",
-                        "gossip.discovery.load-balancer.fallback=http://{service}");
+        ConfigurableApplicationContext caller = start(
+                cluster, "gossip.discovery.enabled=false", "gossip.discovery.load-balancer.fallback=http://{service}");
 
         awaitUnavailable(orders(caller), "orders");
     }
@@ -191,30 +177,28 @@ class SpringGrpcTest {
         return seed;
     }
 
-    private ConfigurableApplicationContext server(
-            GossipDiscovery seed, String name, String... settings) {
+    private ConfigurableApplicationContext server(GossipDiscovery seed, String name, String... settings) {
         Stream<String> own = Stream.of("spring.application.name=orders", "answer=" + name);
         return start(seed, Stream.concat(own, Stream.of(settings)).toArray(String[]::new));
     }
 
     private ConfigurableApplicationContext start(GossipDiscovery seed, String... settings) {
-        ConfigurableApplicationContext context =
-                new SpringApplicationBuilder(Application.class)
-                        .properties(
-                                "spring.main.banner-mode=off",
-                                "spring.main.web-application-type=none",
-                                "server.address=127.0.0.1",
-                                "server.port=0",
-                                "spring.grpc.server.address=127.0.0.1",
-                                "spring.grpc.server.port=0",
-                                "spring.grpc.client.channel.orders.target=gossip:///orders",
-                                "gossip.discovery.bind.address=127.0.0.1",
-                                "gossip.discovery.bind.port=0",
-                                "gossip.discovery.shutdown.drain=20s", // for a slow machine
-                                "gossip.discovery.cluster=" + seed.cluster(),
-                                "gossip.discovery.seeds=" + seed.self().address())
-                        .properties(settings)
-                        .run();
+        ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
+                .properties(
+                        "spring.main.banner-mode=off",
+                        "spring.main.web-application-type=none",
+                        "server.address=127.0.0.1",
+                        "server.port=0",
+                        "spring.grpc.server.address=127.0.0.1",
+                        "spring.grpc.server.port=0",
+                        "spring.grpc.client.channel.orders.target=gossip:///orders",
+                        "gossip.discovery.bind.address=127.0.0.1",
+                        "gossip.discovery.bind.port=0",
+                        "gossip.discovery.shutdown.drain=20s", // for a slow machine
+                        "gossip.discovery.cluster=" + seed.cluster(),
+                        "gossip.discovery.seeds=" + seed.self().address())
+                .properties(settings)
+                .run();
         started.add(context);
         return context;
     }
@@ -222,9 +206,7 @@ class SpringGrpcTest {
     private static Channel orders(ApplicationContext context) {
         // gRPC keeps a removed connection for 5 s, and the context would wait for that at its end.
         return context.getBean(GrpcChannelFactory.class)
-                .createChannel(
-                        "orders",
-                        ChannelBuilderOptions.defaults().withShutdownGracePeriod(Duration.ZERO));
+                .createChannel("orders", ChannelBuilderOptions.defaults().withShutdownGracePeriod(Duration.ZERO));
     }
 
     private static Instance registered(ApplicationContext context) {
@@ -264,8 +246,7 @@ class SpringGrpcTest {
     }
 
     /** Records what is registered at the moments when the gRPC server starts and stops. */
-    record Watcher(GossipNode node, List<String> seen)
-            implements ApplicationListener<ApplicationEvent> {
+    record Watcher(GossipNode node, List<String> seen) implements ApplicationListener<ApplicationEvent> {
         @Override
         public void onApplicationEvent(ApplicationEvent event) {
             if (event instanceof GrpcServerStartedEvent) {
@@ -285,7 +266,9 @@ class SpringGrpcTest {
         private final List<Thread> threads;
 
         Load(Channel channel) {
-            threads = Stream.generate(() -> new Thread(() -> run(channel))).limit(2).toList();
+            threads = Stream.generate(() -> new Thread(() -> run(channel)))
+                    .limit(2)
+                    .toList();
             threads.forEach(Thread::start);
         }
 

@@ -1,10 +1,9 @@
 package io.gossipdiscovery.spring.migration;
 
-import org.springframework.aop.framework.AopProxyUtils;
-import org.springframework.core.Ordered;
-
 import java.util.List;
 import java.util.Optional;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.core.Ordered;
 
 /**
  * The discovery clients inside Spring Cloud's composite client, split by where their instances come
@@ -17,8 +16,7 @@ import java.util.Optional;
  * @param after the simple clients that are asked only if no instance has been found
  * @param <C> the blocking or the reactive client type
  */
-record CompositeClientDelegates<C extends Ordered>(
-        List<C> before, C gossip, List<C> others, List<C> after) {
+record CompositeClientDelegates<C extends Ordered>(List<C> before, C gossip, List<C> others, List<C> after) {
     /**
      * Splits the clients of a composite discovery client by their type.
      *
@@ -31,8 +29,9 @@ record CompositeClientDelegates<C extends Ordered>(
         List<C> before = all.stream().takeWhile(it -> is(fixedType, it)).toList();
         List<C> rest = all.subList(before.size(), all.size());
         List<C> after = rest.stream().filter(it -> is(fixedType, it)).toList();
-        List<C> others =
-                rest.stream().filter(it -> !is(fixedType, it) && !is(gossipType, it)).toList();
+        List<C> others = rest.stream()
+                .filter(it -> !is(fixedType, it) && !is(gossipType, it))
+                .toList();
         return rest.stream()
                 .filter(it -> is(gossipType, it) && !others.isEmpty())
                 .findFirst()

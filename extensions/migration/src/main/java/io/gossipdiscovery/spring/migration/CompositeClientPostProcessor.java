@@ -27,8 +27,7 @@ final class CompositeClientPostProcessor implements BeanPostProcessor {
             MergingDiscoveryClient.install((CompositeDiscoveryClient) bean, merger::getObject);
         }
         if (bean.getClass() == ReactiveCompositeDiscoveryClient.class) {
-            MergingReactiveDiscoveryClient.install(
-                    (ReactiveCompositeDiscoveryClient) bean, merger::getObject);
+            MergingReactiveDiscoveryClient.install((ReactiveCompositeDiscoveryClient) bean, merger::getObject);
         }
         return bean;
     }

@@ -6,7 +6,6 @@ import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.spi.StatusOverride;
-
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -26,8 +25,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
  *
  * @since 0.1.0
  */
-@AutoConfiguration(
-        after = {GossipDiscoveryAutoConfiguration.class, ServiceRegistryAutoConfiguration.class})
+@AutoConfiguration(after = {GossipDiscoveryAutoConfiguration.class, ServiceRegistryAutoConfiguration.class})
 @ConditionalOnBean(GossipNode.class)
 @ConditionalOnGossipDiscoveryEnabled
 public final class GossipMigrationAutoConfiguration {
@@ -35,12 +33,9 @@ public final class GossipMigrationAutoConfiguration {
     @Bean("gossip.registryMerger")
     @ConditionalOnMissingBean
     GossipRegistryMerger gossipRegistryMerger(
-            GossipNode node,
-            ObjectProvider<GossipDiscoveryClient> client,
-            ObjectProvider<InstanceFilter> filters) {
-        GossipDiscoveryClient filtered =
-                client.getIfUnique(
-                        () -> new GossipDiscoveryClient(node, 0, filters.orderedStream().toList()));
+            GossipNode node, ObjectProvider<GossipDiscoveryClient> client, ObjectProvider<InstanceFilter> filters) {
+        GossipDiscoveryClient filtered = client.getIfUnique(
+                () -> new GossipDiscoveryClient(node, 0, filters.orderedStream().toList()));
         return new GossipRegistryMerger(node, filtered.filter());
     }
 

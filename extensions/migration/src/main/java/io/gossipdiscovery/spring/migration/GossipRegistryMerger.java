@@ -10,18 +10,6 @@ import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
-import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
-import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
-import org.springframework.context.SmartLifecycle;
-import org.springframework.util.CollectionUtils;
-
-import reactor.core.publisher.Mono;
-
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -33,6 +21,15 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.util.CollectionUtils;
+import reactor.core.publisher.Mono;
 
 /**
  * Holds the state that the merging discovery clients share while an application uses both gossip
@@ -48,20 +45,18 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
     /** How long the thread that processes membership changes may be idle before it exits. */
     private static final long IDLE_SECONDS = 10;
 
-    private final Map<String, InstanceMatcher> matchers =
-            Collections.synchronizedMap(new LruMap<>(MAX_SERVICES));
+    private final Map<String, InstanceMatcher> matchers = Collections.synchronizedMap(new LruMap<>(MAX_SERVICES));
     private final GossipNode node;
     private final Router listing;
     private final InstanceLifetimes lifetimes = new InstanceLifetimes();
-    private final ExecutorService thread =
-            new ThreadPoolExecutor(
-                    0,
-                    1,
-                    IDLE_SECONDS,
-                    TimeUnit.SECONDS,
-                    new LinkedBlockingQueue<>(),
-                    GossipRegistryMerger::newThread,
-                    new ThreadPoolExecutor.DiscardPolicy());
+    private final ExecutorService thread = new ThreadPoolExecutor(
+            0,
+            1,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            GossipRegistryMerger::newThread,
+            new ThreadPoolExecutor.DiscardPolicy());
     private volatile boolean isUsed;
     private boolean isRunning;
     private @Nullable Subscription watcher;
@@ -147,11 +142,8 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
         GossipDiscovery running = node.running().orElse(null);
         if (isRunning && isUsed && watcher == null && running != null) {
             long startNanos = System.nanoTime();
-            watcher =
-                    running.watch(
-                            running::members,
-                            members -> lifetimes.update(members, startNanos, System.nanoTime()),
-                            thread);
+            watcher = running.watch(
+                    running::members, members -> lifetimes.update(members, startNanos, System.nanoTime()), thread);
         }
     }
 

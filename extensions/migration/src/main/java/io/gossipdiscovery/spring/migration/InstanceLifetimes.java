@@ -4,7 +4,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
-
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -70,27 +69,17 @@ final class InstanceLifetimes {
                 String id = instance.metadata().get(RegistryMerger.ID_KEY);
                 if (id != null && member.status().isLive()) {
                     Key key = new Key(instance.service(), id);
-                    boolean isOld =
-                            nowNanos - startNanos < JOIN_NANOS
-                                    && instance.status() != InstanceStatus.STARTING;
+                    boolean isOld = nowNanos - startNanos < JOIN_NANOS && instance.status() != InstanceStatus.STARTING;
                     live.add(key);
                     instances.merge(
-                            key,
-                            new Seen(false, isOld, nowNanos),
-                            (known, added) -> known.hasEnded ? added : known);
+                            key, new Seen(false, isOld, nowNanos), (known, added) -> known.hasEnded ? added : known);
                 }
             }
         }
         instances.replaceAll(
-                (key, seen) ->
-                        seen.hasEnded || live.contains(key)
-                                ? seen
-                                : new Seen(true, false, nowNanos));
+                (key, seen) -> seen.hasEnded || live.contains(key) ? seen : new Seen(true, false, nowNanos));
         boolean isFull = instances.size() > MAX_INSTANCES;
-        instances
-                .values()
-                .removeIf(
-                        seen -> seen.hasEnded && (isFull || nowNanos - seen.nanos >= ENDED_NANOS));
+        instances.values().removeIf(seen -> seen.hasEnded && (isFull || nowNanos - seen.nanos >= ENDED_NANOS));
     }
 
     /**
@@ -108,8 +97,6 @@ final class InstanceLifetimes {
      */
     boolean isNew(String service, String id, long nowNanos) {
         Seen seen = instances.get(new Key(service, id));
-        return seen == null
-                || seen.hasEnded
-                || !seen.wasThereBefore && nowNanos - seen.nanos < NEW_NANOS;
+        return seen == null || seen.hasEnded || !seen.wasThereBefore && nowNanos - seen.nanos < NEW_NANOS;
     }
 }

@@ -9,10 +9,6 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.client.ServiceInstance;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -24,6 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Merges the instances that gossip knows with those of another registry, such as Eureka, without
@@ -67,8 +65,7 @@ final class InstanceListMerger {
     private final InstanceLifetimes lifetimes;
     private final boolean prefersGossip;
 
-    private final Map<String, Verdict> verdicts =
-            Collections.synchronizedMap(new LruMap<>(MAX_IDS));
+    private final Map<String, Verdict> verdicts = Collections.synchronizedMap(new LruMap<>(MAX_IDS));
 
     /**
      * Creates a merger for one discovery client or load balancer.
@@ -88,15 +85,12 @@ final class InstanceListMerger {
      * @param theirs the instances of the other registry, or null if its lookup has failed
      */
     List<ServiceInstance> of(
-            String service,
-            InstanceMatcher matcher,
-            @Nullable List<ServiceInstance> theirs,
-            long nowNanos) {
+            String service, InstanceMatcher matcher, @Nullable List<ServiceInstance> theirs, long nowNanos) {
         SingleMerge merge = merge(service, matcher, theirs, nowNanos);
         merge.addRemote(matcher.instances);
         if (merge.merged.isEmpty()) {
-            List<ServiceInstance> unlisted =
-                    Stream.concat(merge.standby.stream(), merge.lastResort.stream()).toList();
+            List<ServiceInstance> unlisted = Stream.concat(merge.standby.stream(), merge.lastResort.stream())
+                    .toList();
             return unlisted.isEmpty() ? merge.ended : unlisted;
         }
         return merge.merged.equals(matcher.instances) ? matcher.instances : merge.merged;
@@ -104,18 +98,12 @@ final class InstanceListMerger {
 
     /** Returns the instances of all priorities, for the load balancer. */
     List<Candidate<ServiceInstance>> candidates(
-            String service,
-            InstanceMatcher matcher,
-            @Nullable List<ServiceInstance> theirs,
-            long nowNanos) {
+            String service, InstanceMatcher matcher, @Nullable List<ServiceInstance> theirs, long nowNanos) {
         return merge(service, matcher, theirs, nowNanos).candidates();
     }
 
     private SingleMerge merge(
-            String service,
-            InstanceMatcher matcher,
-            @Nullable List<ServiceInstance> theirs,
-            long nowNanos) {
+            String service, InstanceMatcher matcher, @Nullable List<ServiceInstance> theirs, long nowNanos) {
         SingleMerge merge = new SingleMerge(service, matcher, nowNanos);
         if (theirs != null) {
             // The other registry may be a bridge that serves Consul's API. It lists the same
@@ -193,8 +181,7 @@ final class InstanceListMerger {
                 vacancies += isStopping(match) ? 1 : 0;
                 if (isOnlyUnconfirmed(match, isSameProcess) && unconfirmed.add(match)) {
                     merged.add(their);
-                } else if (!isSameProcess
-                        && matcher.selection.leftOut().get(match) == InstanceState.STARTING) {
+                } else if (!isSameProcess && matcher.selection.leftOut().get(match) == InstanceState.STARTING) {
                     ended.add(their);
                 }
             }
@@ -230,12 +217,9 @@ final class InstanceListMerger {
          */
         private ServiceInstance described(CatalogEntry entry, ServiceInstance ours) {
             ServiceInstance their = inBoth.get(entry);
-            boolean useTheirs =
-                    their != null
-                            && !prefersGossip
-                            && Objects.equals(
-                                    SharedInstanceId.of(entry.instance()),
-                                    SharedInstanceId.of(their));
+            boolean useTheirs = their != null
+                    && !prefersGossip
+                    && Objects.equals(SharedInstanceId.of(entry.instance()), SharedInstanceId.of(their));
             return their != null && useTheirs ? their : ours;
         }
 
@@ -252,26 +236,16 @@ final class InstanceListMerger {
             // Add the instances that gossip knows and that were not added above, such as suspect
             // instances and those of other sites. Skip a local instance that should also be in the
             // other registry but is missing there.
-            inGossip.forEach(
-                    (entry, candidate) -> {
-                        if (entry.site().isPresent()
-                                || inBoth.containsKey(entry)
-                                || SharedInstanceId.of(entry.instance()) == null) {
-                            all.add(
-                                    candidate.withInstance(
-                                            described(
-                                                    entry,
-                                                    GossipServiceInstance.of(
-                                                            matcher.name, entry.instance()))));
-                        }
-                    });
-            ended.forEach(
-                    it ->
-                            all.add(
-                                    Candidate.of(it, Priority.LAST_RESORT)
-                                            .withPriority(
-                                                    Priority.LAST_RESORT,
-                                                    Balancer.FALLBACK_RANK - 1)));
+            inGossip.forEach((entry, candidate) -> {
+                if (entry.site().isPresent()
+                        || inBoth.containsKey(entry)
+                        || SharedInstanceId.of(entry.instance()) == null) {
+                    all.add(candidate.withInstance(
+                            described(entry, GossipServiceInstance.of(matcher.name, entry.instance()))));
+                }
+            });
+            ended.forEach(it -> all.add(Candidate.of(it, Priority.LAST_RESORT)
+                    .withPriority(Priority.LAST_RESORT, Balancer.FALLBACK_RANK - 1)));
             return List.copyOf(all);
         }
 
@@ -283,17 +257,13 @@ final class InstanceListMerger {
          *     the instance from the map
          */
         private Candidate<ServiceInstance> candidate(
-                ServiceInstance instance,
-                Priority best,
-                Map<CatalogEntry, Candidate<CatalogEntry>> inGossip) {
+                ServiceInstance instance, Priority best, Map<CatalogEntry, Candidate<CatalogEntry>> inGossip) {
             Candidate<CatalogEntry> known = inGossip.remove(entries.get(instance));
             if (known == null) {
                 return Candidate.of(instance, best);
             }
             Candidate<ServiceInstance> candidate = known.withInstance(instance);
-            return known.priority().compareTo(best) < 0
-                    ? candidate.withPriority(best, 0)
-                    : candidate;
+            return known.priority().compareTo(best) < 0 ? candidate.withPriority(best, 0) : candidate;
         }
 
         void addRemote(List<ServiceInstance> ours) {
@@ -317,10 +287,9 @@ final class InstanceListMerger {
          */
         private void addStandby() {
             Map<CatalogEntry, InstanceState> remote = matcher.selection.remoteLeftOut();
-            List<CatalogEntry> standby =
-                    remote.keySet().stream()
-                            .filter(it -> remote.get(it) == InstanceState.STANDBY)
-                            .toList();
+            List<CatalogEntry> standby = remote.keySet().stream()
+                    .filter(it -> remote.get(it) == InstanceState.STANDBY)
+                    .toList();
             standby.stream()
                     .filter(it -> it.site().equals(standby.get(0).site()))
                     .map(it -> GossipServiceInstance.of(it.instance().service(), it.instance()))
@@ -368,8 +337,7 @@ final class InstanceListMerger {
          */
         private boolean isOnlyUnconfirmed(CatalogEntry entry, boolean isSameProcess) {
             InstanceState reason = matcher.selection.leftOut().get(entry);
-            return reason == InstanceState.DEAD
-                    || reason == InstanceState.STARTING && isSameProcess;
+            return reason == InstanceState.DEAD || reason == InstanceState.STARTING && isSameProcess;
         }
     }
 }

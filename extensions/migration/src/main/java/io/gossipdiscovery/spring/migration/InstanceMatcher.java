@@ -3,14 +3,12 @@ package io.gossipdiscovery.spring.migration;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.client.ServiceInstance;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Matches an instance from another registry to gossip's catalog entry for the same process, by
@@ -35,10 +33,9 @@ final class InstanceMatcher {
     InstanceMatcher(String service, Selection selection) {
         this.name = service;
         this.selection = selection;
-        this.instances =
-                selection.instances().stream()
-                        .<ServiceInstance>map(it -> GossipServiceInstance.of(service, it))
-                        .toList();
+        this.instances = selection.instances().stream()
+                .<ServiceInstance>map(it -> GossipServiceInstance.of(service, it))
+                .toList();
         selection.entries().forEach(this::add);
         selection.leftOut().keySet().forEach(this::add);
     }
@@ -59,18 +56,16 @@ final class InstanceMatcher {
      * by address. Several entries can have the same id if their processes were restored from the
      * same checkpoint. The entry with the instance's address is then preferred.
      */
-    @Nullable CatalogEntry of(ServiceInstance their) {
+    @Nullable
+    CatalogEntry of(ServiceInstance their) {
         String id = SharedInstanceId.of(their);
         CatalogEntry atAddress = byAddress.get(address(their.getHost(), their.getPort()));
-        return id == null
-                        || atAddress != null && id.equals(SharedInstanceId.of(atAddress.instance()))
+        return id == null || atAddress != null && id.equals(SharedInstanceId.of(atAddress.instance()))
                 ? atAddress
                 : byId.getOrDefault(id, atAddress);
     }
 
     private static String address(@Nullable String host, int port) {
-        return String.valueOf(host).replace("[", "").replace("]", "").toLowerCase(Locale.ROOT)
-                + ":"
-                + port;
+        return String.valueOf(host).replace("[", "").replace("]", "").toLowerCase(Locale.ROOT) + ":" + port;
     }
 }

@@ -1,10 +1,9 @@
 package io.gossipdiscovery.spring.migration;
 
+import java.util.List;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
-
-import java.util.List;
 
 /**
  * The service registries whose configuration properties this library knows. The instances of any
@@ -38,11 +37,7 @@ enum KnownRegistry {
     private final List<String> switches;
     private final String registrationSwitch;
 
-    KnownRegistry(
-            String clientClass,
-            String metadataPrefix,
-            List<String> switches,
-            String registrationSwitch) {
+    KnownRegistry(String clientClass, String metadataPrefix, List<String> switches, String registrationSwitch) {
         this.clientClass = clientClass;
         this.metadataPrefix = metadataPrefix;
         this.switches = switches;
@@ -51,8 +46,7 @@ enum KnownRegistry {
 
     /** Returns whether this registry's client is on the class path and enabled. */
     boolean isUsed(Environment environment) {
-        return ClassUtils.isPresent(clientClass, null)
-                && switches.stream().allMatch(name -> isOn(environment, name));
+        return ClassUtils.isPresent(clientClass, null) && switches.stream().allMatch(name -> isOn(environment, name));
     }
 
     boolean registers(Environment environment) {

@@ -3,18 +3,16 @@ package io.gossipdiscovery.spring.migration;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.cloud.client.ServiceInstance;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Caches the instances that another registry, such as Eureka, has returned, and merges them with
@@ -40,8 +38,7 @@ final class MergedListCache {
      * @param instances the listed instances, or null if the lookup has failed
      * @param listedNanos when the registry last returned at least one instance
      */
-    private record Answer(
-            @Nullable List<ServiceInstance> instances, long listedNanos, long askAgainNanos) {
+    private record Answer(@Nullable List<ServiceInstance> instances, long listedNanos, long askAgainNanos) {
         boolean isRecent(long nowNanos) {
             return nowNanos - listedNanos < STALE_NANOS;
         }
@@ -90,7 +87,8 @@ final class MergedListCache {
      * Returns the cached instances of the other registry, or null if its lookup has failed or
      * nothing is cached.
      */
-    @Nullable List<ServiceInstance> kept(String service) {
+    @Nullable
+    List<ServiceInstance> kept(String service) {
         Answer answer = kept.get(service);
         return answer == null ? null : answer.instances;
     }
@@ -106,10 +104,7 @@ final class MergedListCache {
                 service,
                 theirs.isEmpty() && last != null && last.isRecent(now)
                         ? new Answer(theirs, last.listedNanos, retryTime(now))
-                        : new Answer(
-                                theirs,
-                                theirs.isEmpty() ? now - STALE_NANOS : now,
-                                now + keptNanos));
+                        : new Answer(theirs, theirs.isEmpty() ? now - STALE_NANOS : now, now + keptNanos));
     }
 
     void failed(String service, Throwable failure) {
@@ -120,10 +115,9 @@ final class MergedListCache {
         }
         long now = System.nanoTime();
         Answer last = kept.get(service);
-        Answer next =
-                last != null && last.isRecent(now)
-                        ? new Answer(last.instances, last.listedNanos, retryTime(now))
-                        : new Answer(null, now - STALE_NANOS, retryTime(now));
+        Answer next = last != null && last.isRecent(now)
+                ? new Answer(last.instances, last.listedNanos, retryTime(now))
+                : new Answer(null, now - STALE_NANOS, retryTime(now));
         keep(service, next);
     }
 
@@ -142,22 +136,13 @@ final class MergedListCache {
      * use by the load balancer. The result is reused for up to a second, unless either list
      * changes.
      */
-    List<Candidate<ServiceInstance>> candidates(
-            String service, @Nullable List<ServiceInstance> theirs) {
+    List<Candidate<ServiceInstance>> candidates(String service, @Nullable List<ServiceInstance> theirs) {
         InstanceMatcher matcher = merger.awaitMatcher(service);
         long now = System.nanoTime();
         Merged last = merged;
-        if (last == null
-                || last.matcher != matcher
-                || last.theirs != theirs
-                || now - last.nanos >= RETRY_NANOS) {
-            last =
-                    new Merged(
-                            matcher,
-                            theirs,
-                            now,
-                            merge.candidates(
-                                    merger.nameInOtherRegistry(service), matcher, theirs, now));
+        if (last == null || last.matcher != matcher || last.theirs != theirs || now - last.nanos >= RETRY_NANOS) {
+            last = new Merged(
+                    matcher, theirs, now, merge.candidates(merger.nameInOtherRegistry(service), matcher, theirs, now));
             merged = last;
         }
         return last.candidates;

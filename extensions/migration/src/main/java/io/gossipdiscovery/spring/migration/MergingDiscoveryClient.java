@@ -2,18 +2,16 @@ package io.gossipdiscovery.spring.migration;
 
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
-import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
+import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
 
 /**
  * A discovery client that merges the instances found through gossip with those of another registry,
@@ -26,9 +24,7 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
     private final MergedListCache lists;
 
     private MergingDiscoveryClient(
-            List<DiscoveryClient> all,
-            CompositeClientDelegates<DiscoveryClient> clients,
-            GossipRegistryMerger merger) {
+            List<DiscoveryClient> all, CompositeClientDelegates<DiscoveryClient> clients, GossipRegistryMerger merger) {
         super(new ArrayList<>(all));
         this.clients = clients;
         this.merger = merger;
@@ -43,11 +39,10 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
         List<DiscoveryClient> all = composite.getDiscoveryClients();
         CompositeClientDelegates.of(all, GossipDiscoveryClient.class, SimpleDiscoveryClient.class)
                 .map(members -> new MergingDiscoveryClient(all, members, merger.get()))
-                .ifPresent(
-                        merging -> {
-                            all.clear();
-                            all.add(merging);
-                        });
+                .ifPresent(merging -> {
+                    all.clear();
+                    all.add(merging);
+                });
     }
 
     /**
@@ -56,20 +51,14 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
      */
     Supplier<List<Candidate<ServiceInstance>>> source(String service, Duration cacheTime) {
         MergedListCache cache = merger.newLists(clients.prefersGossip(), cacheTime);
-        return () ->
-                find(
-                        service,
-                        cache,
-                        MergedListCache::fixed,
-                        theirs -> cache.candidates(service, theirs));
+        return () -> find(service, cache, MergedListCache::fixed, theirs -> cache.candidates(service, theirs));
     }
 
     @Override
     public List<ServiceInstance> getInstances(String service) {
         // Return a mutable copy, because callers may sort the list, as they can with other
         // registries.
-        return new ArrayList<>(
-                find(service, lists, fixed -> fixed, theirs -> lists.list(service, theirs)));
+        return new ArrayList<>(find(service, lists, fixed -> fixed, theirs -> lists.list(service, theirs)));
     }
 
     /**
@@ -89,8 +78,7 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
         T found = cache.mustAsk(service) ? null : merge.apply(cache.kept(service));
         if (found == null || found.isEmpty()) {
             try {
-                List<ServiceInstance> theirs =
-                        first(clients.others(), merger.nameInOtherRegistry(service));
+                List<ServiceInstance> theirs = first(clients.others(), merger.nameInOtherRegistry(service));
                 cache.answered(service, theirs);
                 found = merge.apply(theirs);
             } catch (RuntimeException e) {

@@ -2,21 +2,18 @@ package io.gossipdiscovery.spring.migration;
 
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
-import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
-import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryClient;
-
-import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
+import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryClient;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /**
  * The reactive counterpart of {@link MergingDiscoveryClient}. It merges the instances found through
@@ -41,19 +38,14 @@ final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryCli
      * Replaces the delegates of a composite client with one merging client, if they include both
      * gossip and another registry.
      */
-    static void install(
-            ReactiveCompositeDiscoveryClient composite, Supplier<GossipRegistryMerger> merger) {
+    static void install(ReactiveCompositeDiscoveryClient composite, Supplier<GossipRegistryMerger> merger) {
         List<ReactiveDiscoveryClient> all = composite.getDiscoveryClients();
-        CompositeClientDelegates.of(
-                        all,
-                        GossipReactiveDiscoveryClient.class,
-                        SimpleReactiveDiscoveryClient.class)
+        CompositeClientDelegates.of(all, GossipReactiveDiscoveryClient.class, SimpleReactiveDiscoveryClient.class)
                 .map(members -> new MergingReactiveDiscoveryClient(all, members, merger.get()))
-                .ifPresent(
-                        merging -> {
-                            all.clear();
-                            all.add(merging);
-                        });
+                .ifPresent(merging -> {
+                    all.clear();
+                    all.add(merging);
+                });
     }
 
     /**
@@ -63,12 +55,7 @@ final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryCli
     Mono<List<Candidate<ServiceInstance>>> source(String service, Duration cacheTime) {
         MergedListCache cache = merger.newLists(clients.prefersGossip(), cacheTime);
         return Mono.defer(
-                        () ->
-                                find(
-                                        service,
-                                        cache,
-                                        MergedListCache::fixed,
-                                        theirs -> cache.candidates(service, theirs)))
+                        () -> find(service, cache, MergedListCache::fixed, theirs -> cache.candidates(service, theirs)))
                 .defaultIfEmpty(MergedListCache.fixed(List.of()));
     }
 
@@ -89,28 +76,20 @@ final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryCli
             Function<@Nullable List<ServiceInstance>, T> merge) {
         // Query the reactive gossip client first. It waits for a starting node without blocking, so
         // the merge afterwards does not block either.
-        Mono<T> known =
-                clients.gossip()
-                        .getInstances(service)
-                        .next()
-                        .then(
-                                Mono.defer(
-                                        () ->
-                                                cache.mustAsk(service)
-                                                        ? Mono.empty()
-                                                        : Mono.just(
-                                                                merge.apply(cache.kept(service)))));
-        Mono<T> asked =
-                first(clients.others(), merger.nameInOtherRegistry(service))
-                        .defaultIfEmpty(List.of())
-                        .doOnNext(theirs -> cache.answered(service, theirs))
-                        .map(merge::apply)
-                        .onErrorResume(
-                                failure -> {
-                                    cache.failed(service, failure);
-                                    T rest = merge.apply(cache.kept(service));
-                                    return rest.isEmpty() ? Mono.error(failure) : Mono.just(rest);
-                                });
+        Mono<T> known = clients.gossip()
+                .getInstances(service)
+                .next()
+                .then(Mono.defer(
+                        () -> cache.mustAsk(service) ? Mono.empty() : Mono.just(merge.apply(cache.kept(service)))));
+        Mono<T> asked = first(clients.others(), merger.nameInOtherRegistry(service))
+                .defaultIfEmpty(List.of())
+                .doOnNext(theirs -> cache.answered(service, theirs))
+                .map(merge::apply)
+                .onErrorResume(failure -> {
+                    cache.failed(service, failure);
+                    T rest = merge.apply(cache.kept(service));
+                    return rest.isEmpty() ? Mono.error(failure) : Mono.just(rest);
+                });
         return Flux.concat(
                         first(clients.before(), service).map(ofFixed),
                         known,
@@ -120,8 +99,7 @@ final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryCli
                 .next();
     }
 
-    private static Mono<List<ServiceInstance>> first(
-            List<ReactiveDiscoveryClient> clients, String service) {
+    private static Mono<List<ServiceInstance>> first(List<ReactiveDiscoveryClient> clients, String service) {
         return Flux.fromIterable(clients)
                 .concatMap(client -> client.getInstances(service).collectList())
                 .filter(found -> !found.isEmpty())

@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.migration;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.gossipdiscovery.spring.spi.StatusOverride;
-
+import java.util.Arrays;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.jmx.annotation.EndpointJmxExtension;
@@ -11,8 +11,6 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.client.serviceregistry.endpoint.ServiceRegistryEndpoint;
-
-import java.util.Arrays;
 
 /**
  * Makes {@code /actuator/serviceregistry} change the status in gossip too. Spring Cloud connects
@@ -60,11 +58,10 @@ abstract class ServiceRegistryEndpointExtension {
         if (status.equalsIgnoreCase("UP") || status.equalsIgnoreCase("CANCEL_OVERRIDE")) {
             gossip.cancelOverride();
         } else {
-            gossip.overrideStatus(
-                    Arrays.stream(InstanceStatus.values())
-                            .filter(it -> it.name().equalsIgnoreCase(status.trim()))
-                            .findFirst()
-                            .orElse(InstanceStatus.UNKNOWN));
+            gossip.overrideStatus(Arrays.stream(InstanceStatus.values())
+                    .filter(it -> it.name().equalsIgnoreCase(status.trim()))
+                    .findFirst()
+                    .orElse(InstanceStatus.UNKNOWN));
         }
     }
 

@@ -3,7 +3,11 @@ package io.gossipdiscovery.spring.migration;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.registration.RegistrationCustomizer;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
-
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.event.ApplicationPreparedEvent;
 import org.springframework.cloud.client.ServiceInstance;
@@ -11,12 +15,6 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
-
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
-import java.util.UUID;
 
 /**
  * Puts the same random id into this application's metadata in gossip and in the other registry.
@@ -33,15 +31,14 @@ final class SharedInstanceId implements RegistrationCustomizer {
 
     SharedInstanceId(ConfigurableEnvironment environment) {
         PropertySource<?> source = environment.getPropertySources().get(SOURCE);
-        this.id =
-                source == null
-                        ? null
-                        : Arrays.stream(KnownRegistry.values())
-                                .filter(registry -> registry.registers(environment))
-                                .map(registry -> (String) source.getProperty(propertyOf(registry)))
-                                .filter(Objects::nonNull)
-                                .findFirst()
-                                .orElse(null);
+        this.id = source == null
+                ? null
+                : Arrays.stream(KnownRegistry.values())
+                        .filter(registry -> registry.registers(environment))
+                        .map(registry -> (String) source.getProperty(propertyOf(registry)))
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null);
     }
 
     @Override

@@ -6,7 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -28,13 +33,6 @@ import org.springframework.cloud.netflix.eureka.serviceregistry.EurekaServiceReg
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.time.Duration;
-import java.util.UUID;
-
 /** An application that uses Eureka and gossip at the same time. Eureka's server is down. */
 @Tag("slow")
 @Tag("boot3")
@@ -48,22 +46,21 @@ class BesideEurekaTest {
     static void start() {
         SpringApplication application = new SpringApplication(Shop.class);
         application.setRegisterShutdownHook(false);
-        context =
-                application.run(
-                        "--spring.application.name=shop",
-                        "--server.port=0",
-                        "--gossip.discovery.bind.port=0",
-                        "--gossip.discovery.cluster=test-" + UUID.randomUUID(),
-                        "--gossip.discovery.seeds=",
-                        "--eureka.client.enabled=true",
-                        "--eureka.client.jersey.enabled=false",
-                        "--eureka.client.fetch-registry=false",
-                        "--eureka.client.should-unregister-on-shutdown=false",
-                        "--eureka.client.service-url.defaultZone=http://127.0.0.1:1/eureka/",
-                        "--eureka.instance.hostname=localhost",
-                        "--management.endpoints.web.exposure.include=serviceregistry",
-                        "--spring.main.banner-mode=off",
-                        "--logging.level.root=error");
+        context = application.run(
+                "--spring.application.name=shop",
+                "--server.port=0",
+                "--gossip.discovery.bind.port=0",
+                "--gossip.discovery.cluster=test-" + UUID.randomUUID(),
+                "--gossip.discovery.seeds=",
+                "--eureka.client.enabled=true",
+                "--eureka.client.jersey.enabled=false",
+                "--eureka.client.fetch-registry=false",
+                "--eureka.client.should-unregister-on-shutdown=false",
+                "--eureka.client.service-url.defaultZone=http://127.0.0.1:1/eureka/",
+                "--eureka.instance.hostname=localhost",
+                "--management.endpoints.web.exposure.include=serviceregistry",
+                "--spring.main.banner-mode=off",
+                "--logging.level.root=error");
     }
 
     @AfterAll
@@ -74,10 +71,8 @@ class BesideEurekaTest {
     @Test
     void codeThatInjectsOneRegistryStillGetsEureka() {
         assertThat(context.getBean(Registration.class)).isInstanceOf(EurekaRegistration.class);
-        assertThat(context.getBean(ServiceRegistry.class))
-                .isInstanceOf(EurekaServiceRegistry.class);
-        assertThat(context.getBean(AutoServiceRegistration.class))
-                .isInstanceOf(EurekaAutoServiceRegistration.class);
+        assertThat(context.getBean(ServiceRegistry.class)).isInstanceOf(EurekaServiceRegistry.class);
+        assertThat(context.getBean(AutoServiceRegistration.class)).isInstanceOf(EurekaAutoServiceRegistration.class);
     }
 
     /** A gateway makes the ids of its routes from the class name of the discovery client. */
@@ -103,8 +98,10 @@ class BesideEurekaTest {
 
         context.getBean(ContextRefresher.class).refreshEnvironment();
 
-        assertThat(SharedInstanceId.of(context.getBean(GossipRegistration.class))).isEqualTo(id);
-        assertThat(SharedInstanceId.of(context.getBean(EurekaRegistration.class))).isEqualTo(id);
+        assertThat(SharedInstanceId.of(context.getBean(GossipRegistration.class)))
+                .isEqualTo(id);
+        assertThat(SharedInstanceId.of(context.getBean(EurekaRegistration.class)))
+                .isEqualTo(id);
     }
 
     @Test
@@ -117,18 +114,20 @@ class BesideEurekaTest {
     }
 
     private static InstanceStatus registered() {
-        return context.getBean(GossipNode.class).catalog().all("shop").get(0).instance().status();
+        return context.getBean(GossipNode.class)
+                .catalog()
+                .all("shop")
+                .get(0)
+                .instance()
+                .status();
     }
 
     private static void setStatus(String status) throws Exception {
         URI endpoint = URI.create("http://localhost:" + port() + "/actuator/serviceregistry");
-        HttpRequest request =
-                HttpRequest.newBuilder(endpoint)
-                        .header("Content-Type", "application/json")
-                        .POST(
-                                HttpRequest.BodyPublishers.ofString(
-                                        "{\"status\": \"" + status + "\"}"))
-                        .build();
+        HttpRequest request = HttpRequest.newBuilder(endpoint)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{\"status\": \"" + status + "\"}"))
+                .build();
         HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.discarding());
     }
 

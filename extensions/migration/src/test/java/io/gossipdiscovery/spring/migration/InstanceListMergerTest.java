@@ -5,7 +5,6 @@ import static io.gossipdiscovery.model.InstanceStatus.DRAINING;
 import static io.gossipdiscovery.model.InstanceStatus.OUT_OF_SERVICE;
 import static io.gossipdiscovery.model.InstanceStatus.STARTING;
 import static io.gossipdiscovery.model.InstanceStatus.UP;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
@@ -19,16 +18,14 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
-
-import org.junit.jupiter.api.Test;
-import org.springframework.cloud.client.DefaultServiceInstance;
-import org.springframework.cloud.client.ServiceInstance;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.springframework.cloud.client.DefaultServiceInstance;
+import org.springframework.cloud.client.ServiceInstance;
 
 /** Gossip knows machine N as 10.0.0.N, and the other registry knows it as host-N. */
 class InstanceListMergerTest {
@@ -41,8 +38,7 @@ class InstanceListMergerTest {
     void eachInstanceIsListedOnceAndAsTheOtherRegistryDescribesIt() {
         gossip(member(2, "b", UP), member(3, null, UP));
 
-        assertThat(hosts(their(1, null), their(2, "b")))
-                .containsExactly("host-1", "host-2", "10.0.0.3");
+        assertThat(hosts(their(1, null), their(2, "b"))).containsExactly("host-1", "host-2", "10.0.0.3");
     }
 
     @Test
@@ -65,9 +61,7 @@ class InstanceListMergerTest {
         for (InstanceStatus status : List.of(DRAINING, OUT_OF_SERVICE, DOWN)) {
             gossip(member(2, "b", status));
 
-            assertThat(hosts(their(1, null), their(2, "b")))
-                    .as("%s", status)
-                    .containsExactly("host-1");
+            assertThat(hosts(their(1, null), their(2, "b"))).as("%s", status).containsExactly("host-1");
         }
     }
 
@@ -86,8 +80,7 @@ class InstanceListMergerTest {
         assertThat(hosts(their(1, "a"), their(2, "b"))).containsExactly("host-1");
 
         nowNanos += InstanceLifetimes.ENDED_NANOS;
-        assertThat(hosts(their(1, "a"), their(2, "b")))
-                .containsExactlyInAnyOrder("host-1", "host-2");
+        assertThat(hosts(their(1, "a"), their(2, "b"))).containsExactlyInAnyOrder("host-1", "host-2");
     }
 
     @Test
@@ -97,8 +90,7 @@ class InstanceListMergerTest {
 
         assertThat(hosts(at("10.0.0.1", "a"))).containsExactly("10.0.0.1");
         assertThat(hosts(at("10.0.0.1", "a"), their(2, null))).containsExactly("host-2");
-        assertThat(hosts(at("10.0.0.1", null), their(2, null)))
-                .containsExactlyInAnyOrder("10.0.0.1", "host-2");
+        assertThat(hosts(at("10.0.0.1", null), their(2, null))).containsExactlyInAnyOrder("10.0.0.1", "host-2");
     }
 
     @Test
@@ -126,20 +118,16 @@ class InstanceListMergerTest {
     void anInstanceThatNeverJoinsGetsCalls() {
         gossip(member(1, "a", UP));
 
-        assertThat(hosts(their(1, "a"), their(2, "b")))
-                .containsExactlyInAnyOrder("host-1", "host-2");
+        assertThat(hosts(their(1, "a"), their(2, "b"))).containsExactlyInAnyOrder("host-1", "host-2");
     }
 
     @Test
     void anInstanceThatHasOnlyLostItsGossipGetsCalls() {
         Member alive = member(2, "b", UP);
         gossip(member(1, "a", UP), alive);
-        gossip(
-                member(1, "a", UP),
-                new Member(alive.id(), MemberStatus.DEAD, 1, alive.metadata(), false, false, true));
+        gossip(member(1, "a", UP), new Member(alive.id(), MemberStatus.DEAD, 1, alive.metadata(), false, false, true));
 
-        assertThat(hosts(their(1, "a"), their(2, "b")))
-                .containsExactlyInAnyOrder("host-1", "host-2");
+        assertThat(hosts(their(1, "a"), their(2, "b"))).containsExactlyInAnyOrder("host-1", "host-2");
     }
 
     @Test
@@ -161,11 +149,7 @@ class InstanceListMergerTest {
         gossip(member(1, "a", UP), member(2, "b", UP), member(3, "c", UP), member(4, "d", UP));
         assertThat(hosts(their(1, "a"), their(2, "b"))).containsExactly("host-1", "host-2");
 
-        gossip(
-                member(1, "a", UP),
-                member(2, "b", DRAINING),
-                member(3, "c", UP),
-                member(4, "d", UP));
+        gossip(member(1, "a", UP), member(2, "b", DRAINING), member(3, "c", UP), member(4, "d", UP));
         assertThat(hosts(their(1, "a"), their(2, "b"))).containsExactly("host-1", "10.0.0.3");
 
         gossip(member(3, "c", UP), member(4, "d", UP));
@@ -201,8 +185,7 @@ class InstanceListMergerTest {
     void aDrainingInstanceKeepsTheDescriptionOfTheOtherRegistry() {
         gossip(member(1, "a", UP), member(2, "b", InstanceStatus.DRAINING));
 
-        assertThat(priorities(their(1, "a"), their(2, "b")))
-                .containsExactly("host-1 HEALTHY", "host-2 LAST_RESORT");
+        assertThat(priorities(their(1, "a"), their(2, "b"))).containsExactly("host-1 HEALTHY", "host-2 LAST_RESORT");
     }
 
     @Test
@@ -210,15 +193,13 @@ class InstanceListMergerTest {
         nowNanos = InstanceLifetimes.NEW_NANOS;
         gossip(member(2, "b", UP));
 
-        assertThat(priorities(their(1, null)))
-                .containsExactly("host-1 HEALTHY", "10.0.0.2 STANDBY");
+        assertThat(priorities(their(1, null))).containsExactly("host-1 HEALTHY", "10.0.0.2 STANDBY");
     }
 
     @Test
     void anInstanceThatIsOutOfServiceInTheOtherRegistryHasNoPriority() {
         gossip(member(1, "a", UP), member(2, "b", UP), member(3, "c", UP));
-        assertThat(priorities(their(1, "a"), their(2, "b")))
-                .containsExactly("host-1 HEALTHY", "host-2 HEALTHY");
+        assertThat(priorities(their(1, "a"), their(2, "b"))).containsExactly("host-1 HEALTHY", "host-2 HEALTHY");
 
         assertThat(priorities(their(1, "a"))).containsExactly("host-1 HEALTHY");
     }
@@ -256,10 +237,9 @@ class InstanceListMergerTest {
 
     /** Returns the catalog of a node that has seen all members alive before. */
     private CatalogSnapshot catalog() {
-        List<Member> alive =
-                members.stream()
-                        .map(it -> new Member(it.id(), MemberStatus.ALIVE, 1, it.metadata()))
-                        .toList();
+        List<Member> alive = members.stream()
+                .map(it -> new Member(it.id(), MemberStatus.ALIVE, 1, it.metadata()))
+                .toList();
         CatalogKeeper keeper = new CatalogKeeper();
         keeper.update(alive, 0);
         keeper.update(members, 0);
@@ -267,16 +247,14 @@ class InstanceListMergerTest {
     }
 
     private List<String> priorities(ServiceInstance... theirs) {
-        InstanceMatcher index =
-                new InstanceMatcher("stock", Router.create().select(catalog(), "stock"));
+        InstanceMatcher index = new InstanceMatcher("stock", Router.create().select(catalog(), "stock"));
         return merge.candidates("STOCK", index, List.of(theirs), nowNanos).stream()
                 .map(it -> it.instance().getHost() + " " + it.priority())
                 .toList();
     }
 
     private List<String> hosts(ServiceInstance... theirs) {
-        InstanceMatcher index =
-                new InstanceMatcher("stock", Router.create().select(catalog(), "stock"));
+        InstanceMatcher index = new InstanceMatcher("stock", Router.create().select(catalog(), "stock"));
         return merge.of("STOCK", index, theirs == null ? null : List.of(theirs), nowNanos).stream()
                 .map(ServiceInstance::getHost)
                 .toList();
@@ -284,10 +262,9 @@ class InstanceListMergerTest {
 
     private static Member member(int machine, String id, InstanceStatus status) {
         String host = "10.0.0." + machine;
-        Instance instance =
-                Instance.of("stock", "stock-" + machine, host, 80)
-                        .withStatus(status)
-                        .withMetadata(metadata(id));
+        Instance instance = Instance.of("stock", "stock-" + machine, host, 80)
+                .withStatus(status)
+                .withMetadata(metadata(id));
         return new Member(
                 new NodeId(Address.of(host, 7946), 1),
                 MemberStatus.ALIVE,

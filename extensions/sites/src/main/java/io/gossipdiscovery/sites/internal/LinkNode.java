@@ -26,10 +26,6 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -40,6 +36,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * Makes a node a link node, which exports services to other sites and imports theirs. Every node of
@@ -68,8 +66,7 @@ public final class LinkNode implements AutoCloseable {
 
     private final EventLoopGroup thread = ServerPorts.newLoop("gossip-links");
     private final ScheduledExecutorService fileReader =
-            Executors.newSingleThreadScheduledExecutor(
-                    new DefaultThreadFactory("gossip-links-files", true));
+            Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("gossip-links-files", true));
     private final EventLoop loop = thread.next();
     private final RunningNode node;
     private final SocketLinkNetwork network;
@@ -81,20 +78,18 @@ public final class LinkNode implements AutoCloseable {
     private volatile @Nullable InetSocketAddress address;
     private volatile @Nullable Subscription watch;
 
-    private LinkNode(
-            RunningNode node, SiteSettings config, SiteWeight weight, @Nullable TlsFiles tls) {
+    private LinkNode(RunningNode node, SiteSettings config, SiteWeight weight, @Nullable TlsFiles tls) {
         this.tls = tls;
         this.node = node;
         network = new SocketLinkNetwork(loop, config, tls);
-        context =
-                new LinkContext(
-                        ClusterNode.of(node),
-                        config,
-                        weight,
-                        Scheduler.of(loop),
-                        network,
-                        new SecureRandom(),
-                        new LinkCounters());
+        context = new LinkContext(
+                ClusterNode.of(node),
+                config,
+                weight,
+                Scheduler.of(loop),
+                network,
+                new SecureRandom(),
+                new LinkCounters());
     }
 
     /**
@@ -104,17 +99,11 @@ public final class LinkNode implements AutoCloseable {
      * @throws IllegalStateException if the node has left or is closed
      */
     public static LinkNode start(RunningNode node, SiteSettings config) {
-        List<LinkKeys> keys = LinkKeys.readAll(config, node.diagnostics().config().security());
-        TlsFiles tls =
-                config.tls()
-                        .map(
-                                it ->
-                                        new TlsFiles(
-                                                "--site-tls-",
-                                                it.certificate(),
-                                                it.key(),
-                                                Optional.of(it.authorities())))
-                        .orElse(null);
+        List<LinkKeys> keys =
+                LinkKeys.readAll(config, node.diagnostics().config().security());
+        TlsFiles tls = config.tls()
+                .map(it -> new TlsFiles("--site-tls-", it.certificate(), it.key(), Optional.of(it.authorities())))
+                .orElse(null);
         LinkNode links = new LinkNode(node, config, new SiteWeight(config.weightFile()), tls);
         try {
             links.open(keys);
@@ -131,10 +120,7 @@ public final class LinkNode implements AutoCloseable {
         links.forEach(Link::announce);
         eachTick(() -> links.forEach(link -> link.tick(System.nanoTime())));
         fileReader.scheduleWithFixedDelay(
-                ThreadFailureGuard.task(() -> reload(keys)),
-                RELOAD_SECONDS,
-                RELOAD_SECONDS,
-                TimeUnit.SECONDS);
+                ThreadFailureGuard.task(() -> reload(keys)), RELOAD_SECONDS, RELOAD_SECONDS, TimeUnit.SECONDS);
     }
 
     private void reload(List<LinkKeys> keys) {
@@ -143,43 +129,28 @@ public final class LinkNode implements AutoCloseable {
         if (tls != null && tls.reload()) {
             // The TLS files have changed, so close the open TLS connections. They are long-lived,
             // and could otherwise keep using a certificate that is no longer trusted.
-            loop.execute(
-                    () ->
-                            ServerPorts.channelsOf(loop).stream()
-                                    .filter(it -> it.pipeline().get(SslHandler.class) != null)
-                                    .forEach(Channel::close));
+            loop.execute(() -> ServerPorts.channelsOf(loop).stream()
+                    .filter(it -> it.pipeline().get(SslHandler.class) != null)
+                    .forEach(Channel::close));
         }
     }
 
     private void listen(InetSocketAddress wanted, Exporter exporter) {
         ConnectionQuotas connections = new ConnectionQuotas(limits());
         BridgeCounters counters = context.counters().http();
-        ChannelFuture bind =
-                ServerPorts.bind(
-                        wanted,
-                        loop,
-                        it -> {
-                            var connection =
-                                    new HttpConnection(
-                                            it,
-                                            exporter,
-                                            AccessCheck.KEY_IN_BODY,
-                                            connections,
-                                            counters);
-                            if (tls == null) {
-                                connection.start();
-                            } else {
-                                connection.start(tls.server());
-                            }
-                        });
+        ChannelFuture bind = ServerPorts.bind(wanted, loop, it -> {
+            var connection = new HttpConnection(it, exporter, AccessCheck.KEY_IN_BODY, connections, counters);
+            if (tls == null) {
+                connection.start();
+            } else {
+                connection.start(tls.server());
+            }
+        });
         InetSocketAddress bound = ServerPorts.await("The link node", "site-listen", wanted, bind);
         address = bound;
         watch = node.watch(node::catalog, any -> exporter.catalogChanged(), loop);
         eachTick(() -> exporter.tick(System.nanoTime()));
-        log.info(
-                "The site {} listens for other sites at {}",
-                context.config().name(),
-                ServerPorts.text(bound));
+        log.info("The site {} listens for other sites at {}", context.config().name(), ServerPorts.text(bound));
     }
 
     private static ConnectionQuotas.Limits limits() {
@@ -194,8 +165,7 @@ public final class LinkNode implements AutoCloseable {
     }
 
     private void eachTick(Runnable task) {
-        loop.scheduleWithFixedDelay(
-                ThreadFailureGuard.task(task), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        loop.scheduleWithFixedDelay(ThreadFailureGuard.task(task), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Returns the address that other sites poll, or empty if this node does not listen. */
@@ -222,8 +192,7 @@ public final class LinkNode implements AutoCloseable {
         // Let the file reader finish instead of interrupting it. An interrupted read would be
         // reported as an unreadable key file.
         fileReader.shutdown();
-        loop.submit(() -> links.forEach(Link::stop))
-                .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+        loop.submit(() -> links.forEach(Link::stop)).awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
         thread.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
                 .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
         network.close();

@@ -12,13 +12,11 @@ import static io.gossipdiscovery.sites.internal.Sites.instance;
 import static io.gossipdiscovery.sites.internal.Sites.register;
 import static io.gossipdiscovery.sites.internal.Sites.url;
 import static io.gossipdiscovery.sites.internal.Sites.us;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.SiteLink.State;
@@ -26,14 +24,6 @@ import io.gossipdiscovery.sites.internal.Proxy.Reply;
 import io.gossipdiscovery.sites.internal.link.LinkCipher;
 import io.gossipdiscovery.sites.internal.link.PollFailure;
 import io.gossipdiscovery.sites.internal.link.PollResponse;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -45,14 +35,21 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
-
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 class LinkSecurityTest {
     private static final List<String> ORDERS = List.of("orders");
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private Sites sites;
     private RunningNode us;
     private LinkNode exporter;
@@ -81,8 +78,7 @@ class LinkSecurityTest {
         return () -> {
             awaitProblem(eu, "us", problem);
             assertThat(eu.externalInstances().all()).isEmpty();
-            assertThat(eu.catalog().sites().get(0).state())
-                    .isIn(State.CONNECTING, State.DISCONNECTED);
+            assertThat(eu.catalog().sites().get(0).state()).isIn(State.CONNECTING, State.DISCONNECTED);
         };
     }
 
@@ -111,21 +107,19 @@ class LinkSecurityTest {
         if (reply.status() != 200) {
             return reply;
         }
-        var cipher =
-                LinkCipher.forAnswers(List.of(Base64.getDecoder().decode(sites.key)), "us", "eu");
+        var cipher = LinkCipher.forAnswers(List.of(Base64.getDecoder().decode(sites.key)), "us", "eu");
         try {
             PollResponse it = PollResponse.read(cipher.decrypt(reply.body()));
-            var changed =
-                    new PollResponse(
-                            it.session(),
-                            it.number(),
-                            it.waitedMillis(),
-                            it.isNew(),
-                            true,
-                            it.notExported(),
-                            it.tooLarge(),
-                            it.hash(),
-                            it.groups());
+            var changed = new PollResponse(
+                    it.session(),
+                    it.number(),
+                    it.waitedMillis(),
+                    it.isNew(),
+                    true,
+                    it.notExported(),
+                    it.tooLarge(),
+                    it.hash(),
+                    it.groups());
             return new Reply(200, cipher.encrypt(changed.write()));
         } catch (PollFailure.Found e) {
             throw new IOException(e);
@@ -172,17 +166,14 @@ class LinkSecurityTest {
     void recordedMessagesHaveNoEffect() throws IOException {
         List<byte[]> requests = new CopyOnWriteArrayList<>();
         List<Reply> answers = new CopyOnWriteArrayList<>();
-        Proxy proxy =
-                sites.closing(
-                        new Proxy(
-                                request -> {
-                                    Reply reply = forward(request);
-                                    if (reply.status() == 200) {
-                                        requests.add(request);
-                                        answers.add(reply);
-                                    }
-                                    return reply;
-                                }));
+        Proxy proxy = sites.closing(new Proxy(request -> {
+            Reply reply = forward(request);
+            if (reply.status() == 200) {
+                requests.add(request);
+                answers.add(reply);
+            }
+            return reply;
+        }));
         RunningNode eu = sites.node();
         LinkNode importer = sites.importOrders(eu, proxy.url());
         awaitIds(eu, "orders--us", "orders-1");
@@ -199,8 +190,7 @@ class LinkSecurityTest {
         assertThat(forward(requests.get(0)).status()).isEqualTo(409);
         assertThat(count(exporter, "requests.replayed")).isPositive();
         assertThat(forward(withOrders.body()).status()).isEqualTo(403);
-        assertThat(new String(requests.get(0), StandardCharsets.ISO_8859_1))
-                .doesNotContain("orders");
+        assertThat(new String(requests.get(0), StandardCharsets.ISO_8859_1)).doesNotContain("orders");
 
         proxy.rule = this::forward;
         awaitState(eu, "us", State.LINKED);
@@ -208,10 +198,9 @@ class LinkSecurityTest {
 
     @Test
     void aWrongKeyOrNameIsNamed() {
-        LinkText link =
-                LinkText.of("us", sites.file(Sites.newKey()))
-                        .withUrls(List.of(url(exporter)))
-                        .withImport(ORDERS);
+        LinkText link = LinkText.of("us", sites.file(Sites.newKey()))
+                .withUrls(List.of(url(exporter)))
+                .withImport(ORDERS);
         RunningNode eu = sites.node();
         RunningNode ap = sites.node();
         sites.start(eu, SiteText.of("eu").withLink(link));
@@ -219,8 +208,7 @@ class LinkSecurityTest {
                 ap, SiteText.of("ap").withLink(sites.link("us", url(exporter)).withImport(ORDERS)));
 
         awaitProblem(eu, "us", "us uses another key, or has no link to eu");
-        awaitProblem(
-                ap, "us", "us has no link to ap with this key. Compare the names of the sites");
+        awaitProblem(ap, "us", "us has no link to ap with this key. Compare the names of the sites");
         assertThat(count(exporter, "requests.denied")).isPositive();
         assertThat(count(exporter, "requests.answered")).isZero();
     }
@@ -235,12 +223,11 @@ class LinkSecurityTest {
         LinkNode rotating = sites.start(us, us(LinkText.of("eu", there).withExport(ORDERS)));
         List<Integer> keyIds = new CopyOnWriteArrayList<>();
         List<byte[]> requests = new CopyOnWriteArrayList<>();
-        Proxy.Rule rule =
-                request -> {
-                    keyIds.add(Arrays.hashCode(Arrays.copyOf(request, 5)));
-                    requests.add(request);
-                    return post(url(rotating), request);
-                };
+        Proxy.Rule rule = request -> {
+            keyIds.add(Arrays.hashCode(Arrays.copyOf(request, 5)));
+            requests.add(request);
+            return post(url(rotating), request);
+        };
         URI url = sites.closing(new Proxy(rule)).url();
         RunningNode eu = sites.node();
         LinkText link = LinkText.of("us", here).withUrls(List.of(url)).withImport(ORDERS);
@@ -267,11 +254,9 @@ class LinkSecurityTest {
         SiteText one = SiteText.of("eu").withLink(sites.link("us"));
 
         assertThatThrownBy(() -> sites.start(encrypted, one))
-                .hasMessageStartingWith(
-                        "--link-key-file of the link to us has a key of this cluster");
+                .hasMessageStartingWith("--link-key-file of the link to us has a key of this cluster");
         assertThatThrownBy(() -> sites.start(us, one.withLink(sites.link("ap"))))
-                .hasMessageStartingWith(
-                        "--link-key-file of the link to ap has a key of the link to us");
+                .hasMessageStartingWith("--link-key-file of the link to ap has a key of the link to us");
     }
 
     @Test
@@ -280,8 +265,7 @@ class LinkSecurityTest {
         Path store = folder.resolve("store.p12");
         List<String> keytool = new ArrayList<>();
         keytool.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-        keytool.addAll(
-                List.of("-genkeypair -keyalg EC -dname CN=localhost -storepass secret".split(" ")));
+        keytool.addAll(List.of("-genkeypair -keyalg EC -dname CN=localhost -storepass secret".split(" ")));
         keytool.addAll(List.of("-keystore", store.toString()));
         assertThat(new ProcessBuilder(keytool).start().waitFor()).isZero();
         char[] password = "secret".toCharArray();

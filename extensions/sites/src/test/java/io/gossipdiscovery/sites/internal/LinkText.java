@@ -31,10 +31,7 @@ record LinkText(Map<String, String> values) {
 
     private LinkText with(String name, List<?> items) {
         return new LinkText(
-                plus(
-                        values,
-                        name,
-                        items.stream().map(String::valueOf).collect(Collectors.joining(","))));
+                plus(values, name, items.stream().map(String::valueOf).collect(Collectors.joining(","))));
     }
 
     static Map<String, String> plus(Map<String, String> values, String name, String value) {

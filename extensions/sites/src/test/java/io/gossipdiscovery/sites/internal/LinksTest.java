@@ -12,7 +12,6 @@ import static io.gossipdiscovery.sites.internal.Sites.instance;
 import static io.gossipdiscovery.sites.internal.Sites.register;
 import static io.gossipdiscovery.sites.internal.Sites.url;
 import static io.gossipdiscovery.sites.internal.Sites.us;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -28,14 +27,6 @@ import io.gossipdiscovery.sites.internal.link.InstanceBatches;
 import io.gossipdiscovery.sites.internal.link.LinkCipher;
 import io.gossipdiscovery.sites.internal.link.LinkKeys;
 import io.gossipdiscovery.sites.internal.link.PollRequest;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -47,6 +38,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 class LinksTest {
     private Sites sites;
@@ -73,22 +70,19 @@ class LinksTest {
         RunningNode ap = sites.node();
         register(ap, instance("orders", 2));
         Path apKey = sites.file(Sites.newKey());
-        LinkNode ofAp =
-                sites.start(
-                        ap,
-                        SiteText.of("ap")
-                                .withListen("0")
-                                .withLink(LinkText.of("eu", apKey).withExport(orders)));
+        LinkNode ofAp = sites.start(
+                ap,
+                SiteText.of("ap")
+                        .withListen("0")
+                        .withLink(LinkText.of("eu", apKey).withExport(orders)));
         LinkNode ofUs = sites.exportOrders(us);
-        LinkNode ofEu =
-                sites.start(
-                        eu,
-                        SiteText.of("eu")
-                                .withLink(sites.link("us", url(ofUs)).withFailover(orders))
-                                .withLink(
-                                        LinkText.of("ap", apKey)
-                                                .withUrls(List.of(url(ofAp)))
-                                                .withFailover(orders)));
+        LinkNode ofEu = sites.start(
+                eu,
+                SiteText.of("eu")
+                        .withLink(sites.link("us", url(ofUs)).withFailover(orders))
+                        .withLink(LinkText.of("ap", apKey)
+                                .withUrls(List.of(url(ofAp)))
+                                .withFailover(orders)));
         awaitState(eu, "us", State.LINKED);
         ofUs.close();
         awaitState(eu, "us", State.DISCONNECTED);
@@ -97,9 +91,7 @@ class LinksTest {
         ofEu.close();
 
         awaitState(eu, "ap", State.DISCONNECTED);
-        assertThat(eu.select("orders").instances())
-                .extracting(Instance::name)
-                .containsExactly("orders--ap/orders-2");
+        assertThat(eu.select("orders").instances()).extracting(Instance::name).containsExactly("orders--ap/orders-2");
     }
 
     @Test
@@ -121,8 +113,7 @@ class LinksTest {
         assertThat(eu.catalog().weightOf("eu")).isEqualTo(100);
 
         Files.writeString(file, "101");
-        assertThatThrownBy(() -> sites.start(us, drained))
-                .hasMessageContainingAll("weight-file", "0 to 100");
+        assertThatThrownBy(() -> sites.start(us, drained)).hasMessageContainingAll("weight-file", "0 to 100");
     }
 
     @Test
@@ -130,16 +121,12 @@ class LinksTest {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         LinkNode exporter = sites.exportOrders(us);
         int port = url(exporter).getPort();
-        LinkNode importer =
-                sites.importOrders(eu, URI.create("http://localhost:" + port + "/a/path"));
+        LinkNode importer = sites.importOrders(eu, URI.create("http://localhost:" + port + "/a/path"));
         awaitState(eu, "us", State.LINKED);
         assertThat(ids(eu, "orders--us")).containsExactly("orders-1");
         awaitState(us, "eu", State.EXPORT_ONLY);
 
-        register(
-                us,
-                instance("orders", 2).withStatus(InstanceStatus.DRAINING),
-                instance("orders", 3));
+        register(us, instance("orders", 2).withStatus(InstanceStatus.DRAINING), instance("orders", 3));
         awaitIds(eu, "orders--us", "orders-1", "orders-3");
         us.externalInstances().deregister(instance("orders", 1).key());
         us.externalInstances().deregister(instance("orders", 3).key());
@@ -151,33 +138,24 @@ class LinksTest {
         awaitProblem(eu, "us", "link node has stopped");
         assertThat(eu.catalog().sites().get(0).state()).isEqualTo(State.DISCONNECTED);
         assertThat(ids(eu, "orders--us")).containsExactly("orders-2");
-        await().until(
-                        () ->
-                                Thread.getAllStackTraces().keySet().stream()
-                                        .filter(it -> !before.contains(it))
-                                        .noneMatch(it -> it.getName().startsWith("gossip-links")));
+        await().until(() -> Thread.getAllStackTraces().keySet().stream()
+                .filter(it -> !before.contains(it))
+                .noneMatch(it -> it.getName().startsWith("gossip-links")));
     }
 
     @Test
     void onlyServicesThatBothSitesNameAreImported() {
         register(us, instance("Stock", 2), instance("secret", 3), instance("unwanted", 4));
-        LinkNode exporter =
-                sites.start(
-                        us,
-                        us(sites.link("eu").withExport(List.of("orders", "stock", "unwanted"))));
-        LinkText link =
-                sites.link("us", url(exporter))
-                        .withImport(List.of("STOCK", "secret"))
-                        .withFailover(List.of("orders", "stock"));
+        LinkNode exporter = sites.start(us, us(sites.link("eu").withExport(List.of("orders", "stock", "unwanted"))));
+        LinkText link = sites.link("us", url(exporter))
+                .withImport(List.of("STOCK", "secret"))
+                .withFailover(List.of("orders", "stock"));
         sites.start(eu, SiteText.of("eu").withLink(link));
 
         awaitProblem(eu, "us", "us does not export secret");
-        assertThat(eu.catalog().sites().get(0).services())
-                .containsExactly("orders--us", "Stock--us");
+        assertThat(eu.catalog().sites().get(0).services()).containsExactly("orders--us", "Stock--us");
         assertThat(eu.catalog().services()).containsExactly("orders", "Stock", "Stock--us");
-        assertThat(eu.select("orders").instances())
-                .map(Instance::name)
-                .containsExactly("orders--us/orders-1");
+        assertThat(eu.select("orders").instances()).map(Instance::name).containsExactly("orders--us/orders-1");
     }
 
     @Test
@@ -205,31 +183,21 @@ class LinksTest {
     @Test
     void anIngressStandsForAllInstancesAndHidesTheirAddresses() {
         Map<String, String> metadata =
-                Map.of(
-                        "team",
-                        "a",
-                        "gRPC_port",
-                        "9090",
-                        "scheme",
-                        "http",
-                        "docs",
-                        "http://192.0.2.1/");
+                Map.of("team", "a", "gRPC_port", "9090", "scheme", "http", "docs", "http://192.0.2.1/");
         register(
                 us,
                 instance("orders", 1).withVersion("2").withMetadata(metadata),
                 instance("orders", 2).withVersion("2").withMetadata(metadata));
         SiteText config = us(sites.link("eu").withExport(List.of("orders")));
-        sites.importOrders(
-                eu, url(sites.start(us, config.withAddress("https://{service}.us.test"))));
+        sites.importOrders(eu, url(sites.start(us, config.withAddress("https://{service}.us.test"))));
 
         awaitIds(eu, "orders--us", "ingress");
         assertThat(instances(eu, "orders--us"))
-                .containsExactly(
-                        Instance.of("orders", "ingress", "orders.us.test", 443)
-                                .withRemote(new Instance.Remote("us", true, false, 2))
-                                .withSecure(true)
-                                .withVersion("2")
-                                .withMetadata(Map.of("team", "a", "gRPC_port", "443")));
+                .containsExactly(Instance.of("orders", "ingress", "orders.us.test", 443)
+                        .withRemote(new Instance.Remote("us", true, false, 2))
+                        .withSecure(true)
+                        .withVersion("2")
+                        .withMetadata(Map.of("team", "a", "gRPC_port", "443")));
 
         us.externalInstances().deregister(instance("orders", 1).key());
         us.externalInstances().deregister(instance("orders", 2).key());
@@ -245,26 +213,18 @@ class LinksTest {
 
         eu.register(instance("payments", 1));
 
-        awaitProblem(
-                eu,
-                "us",
-                "us has addresses that this site uses too (set --site-address there): orders");
+        awaitProblem(eu, "us", "us has addresses that this site uses too (set --site-address there): orders");
         assertThat(ids(eu, "orders--us")).containsExactly("orders-2");
     }
 
     @Test
     void anAddressThatRefusesOrIsSilentIsSkipped() throws Exception {
-        ServerSocket silent =
-                sites.closing(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
+        ServerSocket silent = sites.closing(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
         LinkNode first = sites.exportOrders(us);
         RunningNode other = sites.node();
         register(other, instance("orders", 1));
         LinkNode second = sites.exportOrders(other);
-        sites.importOrders(
-                eu,
-                url(first),
-                URI.create("http://127.0.0.1:" + silent.getLocalPort()),
-                url(second));
+        sites.importOrders(eu, url(first), URI.create("http://127.0.0.1:" + silent.getLocalPort()), url(second));
         awaitIds(eu, "orders--us", "orders-1");
 
         first.close();
@@ -301,35 +261,27 @@ class LinksTest {
     @Test
     void aRestartedSeedWaitsForItsMembersBeforeItRemovesImports() throws IOException {
         RunningNode seed = sites.node();
-        LinkCipher cipher =
-                new LinkKeys(
-                                "eu",
-                                SiteText.of("eu").withLink(sites.link("us")).parse().links().get(0))
-                        .ciphers()
-                        .ownPolls();
-        InstanceBatches imported =
-                InstanceBatches.of(List.of(new InstanceBatches.Entry(instance("orders", 1))));
+        LinkCipher cipher = new LinkKeys(
+                        "eu",
+                        SiteText.of("eu")
+                                .withLink(sites.link("us"))
+                                .parse()
+                                .links()
+                                .get(0))
+                .ciphers()
+                .ownPolls();
+        InstanceBatches imported = InstanceBatches.of(List.of(new InstanceBatches.Entry(instance("orders", 1))));
         long startNanos = System.nanoTime();
         URI url = url(sites.exportOrders(seed));
         List<Integer> statuses = new ArrayList<>();
 
         for (InstanceBatches has : List.of(imported, InstanceBatches.EMPTY)) {
-            PollRequest poll =
-                    new PollRequest(
-                            "eu",
-                            "us",
-                            statuses.size(),
-                            1,
-                            false,
-                            List.of("orders"),
-                            has.hash(),
-                            has.shortHashes());
+            PollRequest poll = new PollRequest(
+                    "eu", "us", statuses.size(), 1, false, List.of("orders"), has.hash(), has.shortHashes());
             statuses.add(Proxy.post(url, cipher.encrypt(poll.write())).status());
         }
 
-        assumeTrue(
-                System.nanoTime() - startNanos < ReadinessTracker.REUNION_NANOS,
-                "the seed is still new");
+        assumeTrue(System.nanoTime() - startNanos < ReadinessTracker.REUNION_NANOS, "the seed is still new");
         assertThat(statuses).containsExactly(503, 200);
     }
 
@@ -352,8 +304,6 @@ class LinksTest {
     }
 
     private static Instance[] many(String service, int count) {
-        return IntStream.range(0, count)
-                .mapToObj(i -> instance(service, i))
-                .toArray(Instance[]::new);
+        return IntStream.range(0, count).mapToObj(i -> instance(service, i)).toArray(Instance[]::new);
     }
 }

@@ -9,16 +9,14 @@ import io.gossipdiscovery.bridge.internal.access.Certificates.Identity;
 import io.gossipdiscovery.bridge.internal.runtime.Nodes;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.SiteLink;
-
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import java.net.URI;
-import java.nio.file.Path;
-import java.util.List;
 
 /**
  * The site eu imports from us. Both trust the certificates of all three sites, and have the key of
@@ -27,15 +25,16 @@ import java.util.List;
 @Tag("slow")
 class MutualTlsTest {
 
-    @TempDir static Path folder;
+    @TempDir
+    static Path folder;
+
     private static Identity eu;
     private static Identity us;
     private static Identity ap;
 
     private final Sites sites = new Sites(folder);
     private final RunningNode importer = sites.node();
-    private final Path trusted =
-            sites.file(text(eu.certificate()), text(us.certificate()), text(ap.certificate()));
+    private final Path trusted = sites.file(text(eu.certificate()), text(us.certificate()), text(ap.certificate()));
 
     @BeforeAll
     static void createCertificates() throws Exception {
@@ -53,18 +52,13 @@ class MutualTlsTest {
     void aServerWithTheCertificateOfAnotherSiteGetsNoPoll() {
         LinkNode exporter = link(eu, ap);
 
-        Sites.awaitProblem(
-                importer,
-                "us",
-                "the certificate at the URL of us lacks that site's name as a DNS name");
+        Sites.awaitProblem(importer, "us", "the certificate at the URL of us lacks that site's name as a DNS name");
         assertThat(Sites.count(exporter, "http.requests")).isZero();
     }
 
     @Test
     void aClientNeedsTheCertificateOfItsSiteAndBothSidesReloadTheirFiles() {
-        Identity client =
-                new Identity(
-                        sites.file(text(ap.certificate())), sites.file(text(ap.key())), ap.store());
+        Identity client = new Identity(sites.file(text(ap.certificate())), sites.file(text(ap.key())), ap.store());
         link(client, us);
         Sites.awaitProblem(importer, "us", "us demands a client certificate with the DNS name eu");
         assertThat(importer.catalog().all("orders--us")).isEmpty();
@@ -86,11 +80,8 @@ class MutualTlsTest {
     private LinkNode link(Identity client, Identity server) {
         RunningNode node = sites.node();
         Sites.register(node, Sites.instance("orders", 1));
-        LinkNode exporter =
-                sites.start(
-                        node,
-                        Sites.us(sites.link("eu").withExport(List.of("orders")))
-                                .withTls(server, trusted));
+        LinkNode exporter = sites.start(
+                node, Sites.us(sites.link("eu").withExport(List.of("orders"))).withTls(server, trusted));
         URI url = URI.create(Sites.url(exporter).toString().replace("http:", "https:"));
         sites.start(
                 importer,

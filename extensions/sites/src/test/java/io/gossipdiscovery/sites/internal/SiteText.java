@@ -2,7 +2,6 @@ package io.gossipdiscovery.sites.internal;
 
 import io.gossipdiscovery.bridge.internal.access.Certificates;
 import io.gossipdiscovery.sites.internal.link.SiteSettings;
-
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -29,19 +28,19 @@ record SiteText(Map<String, String> values, List<LinkText> links) {
 
     SiteText withTls(Certificates.Identity own, Path trusted) {
         Map<String, String> all = new HashMap<>(values);
-        all.putAll(
-                Map.of(
-                        "tls-certificate",
-                        own.certificate().toString(),
-                        "tls-key",
-                        own.key().toString(),
-                        "tls-trust",
-                        trusted.toString()));
+        all.putAll(Map.of(
+                "tls-certificate",
+                own.certificate().toString(),
+                "tls-key",
+                own.key().toString(),
+                "tls-trust",
+                trusted.toString()));
         return new SiteText(all, links);
     }
 
     SiteText withLink(LinkText link) {
-        return new SiteText(values, Stream.concat(links.stream(), Stream.of(link)).toList());
+        return new SiteText(
+                values, Stream.concat(links.stream(), Stream.of(link)).toList());
     }
 
     SiteSettings parse() {

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.sites.internal;
 
 import static io.gossipdiscovery.bridge.internal.runtime.Nodes.await;
-
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.gossipdiscovery.bridge.internal.runtime.Nodes;
@@ -10,7 +9,6 @@ import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -86,8 +84,7 @@ final class Sites implements AutoCloseable {
     }
 
     LinkNode importOrders(RunningNode node, URI... urls) {
-        return start(
-                node, SiteText.of("eu").withLink(link("us", urls).withImport(List.of("orders"))));
+        return start(node, SiteText.of("eu").withLink(link("us", urls).withImport(List.of("orders"))));
     }
 
     static URI url(LinkNode links) {
@@ -110,7 +107,9 @@ final class Sites implements AutoCloseable {
     }
 
     static Optional<Site> site(RunningNode node, String name) {
-        return node.catalog().sites().stream().filter(it -> it.name().equals(name)).findFirst();
+        return node.catalog().sites().stream()
+                .filter(it -> it.name().equals(name))
+                .findFirst();
     }
 
     static void awaitState(RunningNode node, String site, SiteLink.State state) {
@@ -118,9 +117,7 @@ final class Sites implements AutoCloseable {
     }
 
     static void awaitProblem(RunningNode node, String site, String... problems) {
-        await().until(
-                        () -> site(node, site).map(Site::problems),
-                        Optional.of(List.of(problems))::equals);
+        await().until(() -> site(node, site).map(Site::problems), Optional.of(List.of(problems))::equals);
     }
 
     static long count(LinkNode links, String counter) {

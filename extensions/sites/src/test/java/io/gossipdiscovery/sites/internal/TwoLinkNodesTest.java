@@ -9,14 +9,16 @@ import static io.gossipdiscovery.sites.internal.Sites.instance;
 import static io.gossipdiscovery.sites.internal.Sites.register;
 import static io.gossipdiscovery.sites.internal.Sites.site;
 import static io.gossipdiscovery.sites.internal.Sites.url;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.bridge.internal.runtime.Nodes;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
-
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -24,11 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Each link node of eu polls an exporter of its own, so a test can make these disagree. */
 @Tag("slow")
@@ -85,9 +82,7 @@ class TwoLinkNodesTest {
     @Test
     void linkNodesWithDifferentSettingsSaySo() {
         two.links.close();
-        LinkText other =
-                sites.link("us", url(sites.exportOrders(two.exporter)))
-                        .withFailover(List.of("orders"));
+        LinkText other = sites.link("us", url(sites.exportOrders(two.exporter))).withFailover(List.of("orders"));
 
         sites.start(two.node, SiteText.of("eu").withLink(other));
 
@@ -105,22 +100,18 @@ class TwoLinkNodesTest {
         awaitIds(caller, ORDERS, "orders-1", "orders-2", "orders-3");
         await().until(() -> instances(caller, ORDERS).get(0).version().equals("one"));
 
-        await().pollInSameThread()
-                .until(
-                        () -> {
-                            var before = caller.catalog().all(ORDERS);
-                            awaitMore(two.links, "polls.answered", 3);
-                            return before.equals(caller.catalog().all(ORDERS));
-                        });
+        await().pollInSameThread().until(() -> {
+            var before = caller.catalog().all(ORDERS);
+            awaitMore(two.links, "polls.answered", 3);
+            return before.equals(caller.catalog().all(ORDERS));
+        });
         assertThat(ids(caller, ORDERS)).hasSize(3);
 
         one.links.close();
 
         Instance.Remote fromUs = new Instance.Remote("us", true, false, 0);
-        List<Instance> ofTwo =
-                List.of(
-                        instance("orders", 1).withRemote(fromUs),
-                        instance("orders", 2).withRemote(fromUs));
+        List<Instance> ofTwo = List.of(
+                instance("orders", 1).withRemote(fromUs), instance("orders", 2).withRemote(fromUs));
         await().until(() -> instances(caller, ORDERS), ofTwo::equals);
     }
 }

@@ -5,17 +5,6 @@ import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.spi.MonitoredInstances;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.cloud.client.DefaultServiceInstance;
-import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
-import org.springframework.context.ApplicationEventPublisher;
-
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,6 +20,15 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.cloud.client.DefaultServiceInstance;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
+import org.springframework.context.ApplicationEventPublisher;
 
 /**
  * The discovery client for Spring Boot Admin. It adds unhealthy and crashed instances to the
@@ -61,8 +59,7 @@ final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseable {
     private final List<InstanceFilter> filters;
     private final ApplicationEventPublisher publisher;
     private final ScheduledExecutorService timer =
-            new ScheduledThreadPoolExecutor(
-                    1, AdminDiscoveryClient::newThread, new ThreadPoolExecutor.DiscardPolicy());
+            new ScheduledThreadPoolExecutor(1, AdminDiscoveryClient::newThread, new ThreadPoolExecutor.DiscardPolicy());
 
     private volatile Map<String, List<ServiceInstance>> services = Map.of();
     private Set<String> listedAddresses = Set.of();
@@ -98,17 +95,12 @@ final class AdminDiscoveryClient implements DiscoveryClient, AutoCloseable {
     public List<ServiceInstance> getInstances(String service) {
         List<ServiceInstance> all = new ArrayList<>(primary.getInstances(service));
         all.removeIf(
-                it ->
-                        metadata(it, GossipServiceInstance.SITE)
-                                != null); // Other sites monitor their own instances.
-        all.removeIf(
-                it ->
-                        it instanceof GossipServiceInstance ours
-                                && ours.instance().status() == InstanceStatus.DRAINING);
+                it -> metadata(it, GossipServiceInstance.SITE) != null); // Other sites monitor their own instances.
+        all.removeIf(it ->
+                it instanceof GossipServiceInstance ours && ours.instance().status() == InstanceStatus.DRAINING);
         Set<String> addresses = new HashSet<>();
         all.forEach(it -> addresses.add(address(it)));
-        Set<String> ids =
-                new HashSet<>(); // Match by id too, because the registries' addresses may differ.
+        Set<String> ids = new HashSet<>(); // Match by id too, because the registries' addresses may differ.
         all.stream()
                 .filter(it -> !(it instanceof GossipServiceInstance))
                 .map(it -> metadata(it, RegistryMerger.ID_KEY))

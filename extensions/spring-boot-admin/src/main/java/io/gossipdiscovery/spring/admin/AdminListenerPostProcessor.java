@@ -20,8 +20,7 @@ final class AdminListenerPostProcessor implements BeanFactoryPostProcessor {
      * The class name of the listener with which Spring Boot Admin registers the instances that a
      * discovery client returns.
      */
-    static final String LISTENER =
-            "de.codecentric.boot.admin.server.cloud.discovery.InstanceDiscoveryListener";
+    static final String LISTENER = "de.codecentric.boot.admin.server.cloud.discovery.InstanceDiscoveryListener";
 
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {

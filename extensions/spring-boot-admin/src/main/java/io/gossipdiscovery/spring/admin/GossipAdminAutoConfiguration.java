@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.admin;
 import io.gossipdiscovery.spring.autoconfigure.ConditionalOnGossipDiscoveryEnabled;
 import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
 import io.gossipdiscovery.spring.node.GossipNode;
-
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;

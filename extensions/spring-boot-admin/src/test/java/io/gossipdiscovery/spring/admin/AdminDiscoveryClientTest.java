@@ -13,17 +13,15 @@ import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.monitoring.NodeMonitoredInstances;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.support.StaticListableBeanFactory;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 
 /** Spring Boot Admin gets the instances whose health says something about the service. */
 class AdminDiscoveryClientTest {
@@ -32,13 +30,11 @@ class AdminDiscoveryClientTest {
     private final InstanceFilter filter = instance -> !"hidden".equals(instance.getInstanceId());
     private final NodeLifecycle node =
             new NodeLifecycle(alone(), Duration.ofSeconds(1), Duration.ZERO, RunningNode::start);
-    private final AdminDiscoveryClient client =
-            new AdminDiscoveryClient(
-                    new GossipDiscoveryClient(node, 0, List.of(filter)),
-                    new NodeMonitoredInstances(node),
-                    new StaticListableBeanFactory(Map.of("filter", filter))
-                            .getBeanProvider(InstanceFilter.class),
-                    event -> {});
+    private final AdminDiscoveryClient client = new AdminDiscoveryClient(
+            new GossipDiscoveryClient(node, 0, List.of(filter)),
+            new NodeMonitoredInstances(node),
+            new StaticListableBeanFactory(Map.of("filter", filter)).getBeanProvider(InstanceFilter.class),
+            event -> {});
 
     @BeforeEach
     void start() {
@@ -61,8 +57,7 @@ class AdminDiscoveryClientTest {
     @Test
     void aSickInstanceStaysAlsoWhileItStartsAgain() {
         assertThat(listedAfter("stock-1", InstanceStatus.DOWN)).containsExactly("stock-1 DOWN");
-        assertThat(listedAfter("stock-1", InstanceStatus.STARTING))
-                .containsExactly("stock-1 STARTING");
+        assertThat(listedAfter("stock-1", InstanceStatus.STARTING)).containsExactly("stock-1 STARTING");
     }
 
     @Test
@@ -72,10 +67,9 @@ class AdminDiscoveryClientTest {
 
     @Test
     void anExternalInstanceWithAnActuatorStaysWhileItIsSick() {
-        Instance old =
-                Instance.of("old", "old-1", "127.0.0.1", 8081)
-                        .withMetadata(Map.of("management.port", "8081"))
-                        .withStatus(InstanceStatus.DOWN);
+        Instance old = Instance.of("old", "old-1", "127.0.0.1", 8081)
+                .withMetadata(Map.of("management.port", "8081"))
+                .withStatus(InstanceStatus.DOWN);
         node.discovery()
                 .externalInstances()
                 .register(Instance.of("db", "db-1", "127.0.0.1", 5432), ExternalState.BESIDE);
@@ -88,21 +82,13 @@ class AdminDiscoveryClientTest {
     void theInstancesOfOtherSitesAreLeftToTheirOwnAdmin() {
         node.discovery()
                 .externalInstances()
-                .announce(
-                        new SiteLink(
-                                "eu",
-                                "us",
-                                0,
-                                SiteLink.State.LINKED,
-                                Instant.EPOCH,
-                                Duration.ZERO,
-                                ""));
-        Instance imported =
-                Instance.of("ledger", "far", "127.0.0.1", 8082)
-                        .withMetadata(Map.of("management.port", "81"))
-                        .withRemote(new Instance.Remote("us", true, true, 0));
+                .announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, ""));
+        Instance imported = Instance.of("ledger", "far", "127.0.0.1", 8082)
+                .withMetadata(Map.of("management.port", "81"))
+                .withRemote(new Instance.Remote("us", true, true, 0));
         node.discovery().externalInstances().register(imported, ExternalState.ELSEWHERE);
-        await().atMost(LIMIT).until(() -> !node.discovery().select("ledger").instances().isEmpty());
+        await().atMost(LIMIT)
+                .until(() -> !node.discovery().select("ledger").instances().isEmpty());
 
         assertThat(client.getServices()).contains("ledger", "ledger--us");
         assertThat(listedAfter("stock-1", InstanceStatus.UP)).containsExactly("stock-1 null");
@@ -123,11 +109,7 @@ class AdminDiscoveryClientTest {
                 .until(() -> node.discovery().members().get(0).instances().contains(instance));
         return client.getServices().stream()
                 .flatMap(service -> client.getInstances(service).stream())
-                .map(
-                        it ->
-                                it.getInstanceId()
-                                        + " "
-                                        + it.getMetadata().get(AdminDiscoveryClient.STATUS))
+                .map(it -> it.getInstanceId() + " " + it.getMetadata().get(AdminDiscoveryClient.STATUS))
                 .toList();
     }
 }

@@ -4,11 +4,9 @@ import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
-
+import java.util.List;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
-
-import java.util.List;
 
 /**
  * Finds the subtypes of {@link RemoteApplicationEvent} that are registered with the application's
@@ -19,10 +17,9 @@ final class EventSubtypeFinder {
 
     static List<Class<?>> find(BeanFactory beans) {
         // Fall back to a default mapper if the application has several mappers, or none.
-        DeserializationConfig config =
-                beans.getBeanProvider(ObjectMapper.class)
-                        .getIfUnique(ObjectMapper::new)
-                        .getDeserializationConfig();
+        DeserializationConfig config = beans.getBeanProvider(ObjectMapper.class)
+                .getIfUnique(ObjectMapper::new)
+                .getDeserializationConfig();
         AnnotatedClass base =
                 config.introspectClassAnnotations(RemoteApplicationEvent.class).getClassInfo();
         return config.getSubtypeResolver().collectAndResolveSubtypesByTypeId(config, base).stream()

@@ -2,7 +2,12 @@ package io.gossipdiscovery.spring.bus;
 
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.spring.internal.events.EventJson;
-
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,17 +18,9 @@ import org.springframework.cloud.bus.event.RemoteApplicationEvent;
 import org.springframework.cloud.bus.event.ShutdownRemoteApplicationEvent;
 import org.springframework.cloud.bus.event.UnknownRemoteApplicationEvent;
 import org.springframework.core.env.Environment;
-
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.exc.InvalidTypeIdException;
 import tools.jackson.databind.json.JsonMapper;
-
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * Converts bus events to and from JSON, independently of the application's Jackson settings. It
@@ -38,10 +35,9 @@ final class BusEventCodec {
      * The event types that can change this application's properties or shut it down. Each maps to
      * the Spring Cloud Bus property that must be true before such events are accepted.
      */
-    private static final Map<Class<?>, String> SWITCHES =
-            Map.of(
-                    EnvironmentChangeRemoteApplicationEvent.class, "spring.cloud.bus.env.enabled",
-                    ShutdownRemoteApplicationEvent.class, "spring.cloud.bus.shutdown.enabled");
+    private static final Map<Class<?>, String> SWITCHES = Map.of(
+            EnvironmentChangeRemoteApplicationEvent.class, "spring.cloud.bus.env.enabled",
+            ShutdownRemoteApplicationEvent.class, "spring.cloud.bus.shutdown.enabled");
 
     private static final Logger log = LoggerFactory.getLogger(GossipBusBridge.class);
 
@@ -64,17 +60,13 @@ final class BusEventCodec {
      */
     BusEventCodec(Collection<Class<?>> types, ServiceMatcher self, Environment environment) {
         this.self = self;
-        json =
-                EventJson.builder()
-                        .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                        .addMixIn(RemoteApplicationEvent.class, EventMixins.Event.class)
-                        .addMixIn(
-                                AckRemoteApplicationEvent.class, EventMixins.Acknowledgement.class)
-                        .registerSubtypes(types)
-                        .build();
-        forbidden
-                .values()
-                .removeIf(property -> environment.getProperty(property, Boolean.class, false));
+        json = EventJson.builder()
+                .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                .addMixIn(RemoteApplicationEvent.class, EventMixins.Event.class)
+                .addMixIn(AckRemoteApplicationEvent.class, EventMixins.Acknowledgement.class)
+                .registerSubtypes(types)
+                .build();
+        forbidden.values().removeIf(property -> environment.getProperty(property, Boolean.class, false));
     }
 
     byte[] write(RemoteApplicationEvent event) {
@@ -88,7 +80,8 @@ final class BusEventCodec {
     }
 
     /** Decodes a received event. Returns null if it is invalid or its type is not allowed. */
-    @Nullable RemoteApplicationEvent read(byte[] payload) {
+    @Nullable
+    RemoteApplicationEvent read(byte[] payload) {
         if (!isWellFormed(payload)) {
             return drop("is not valid");
         }
@@ -96,8 +89,7 @@ final class BusEventCodec {
         try {
             event = json.readValue(payload, RemoteApplicationEvent.class);
         } catch (InvalidTypeIdException e) {
-            return new UnknownRemoteApplicationEvent(
-                    new Object(), TextSanitizer.of(e.getTypeId()), payload);
+            return new UnknownRemoteApplicationEvent(new Object(), TextSanitizer.of(e.getTypeId()), payload);
         } catch (Exception e) {
             return drop("does not fit the class of its type in this application");
         }
@@ -108,12 +100,11 @@ final class BusEventCodec {
                     // would be ignored anyway, so drop it without a warning.
                     return null;
                 }
-                return drop(
-                        "is of the type "
-                                + entry.getKey().getSimpleName()
-                                + ". To accept it from every member, set "
-                                + entry.getValue()
-                                + " to true");
+                return drop("is of the type "
+                        + entry.getKey().getSimpleName()
+                        + ". To accept it from every member, set "
+                        + entry.getValue()
+                        + " to true");
             }
         }
         return event;
@@ -138,9 +129,7 @@ final class BusEventCodec {
 
     private @Nullable RemoteApplicationEvent drop(String reason) {
         if (logged.add(reason)) {
-            log.warn(
-                    "Ignored an event of Spring Cloud Bus that {}. Further cases are not logged",
-                    reason);
+            log.warn("Ignored an event of Spring Cloud Bus that {}. Further cases are not logged", reason);
         }
         return null;
     }

@@ -1,5 +1,10 @@
 package io.gossipdiscovery.spring.bus;
 
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
@@ -7,12 +12,6 @@ import org.springframework.context.annotation.ClassPathScanningCandidateComponen
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.core.type.filter.AssignableTypeFilter;
 import org.springframework.util.ClassUtils;
-
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 
 /** Finds the types of events that an application has made known to Spring Cloud Bus. */
 final class BusEventTypes {
@@ -35,10 +34,8 @@ final class BusEventTypes {
         scanner.addIncludeFilter(new AssignableTypeFilter(RemoteApplicationEvent.class));
         for (String name : packages(beans)) {
             for (BeanDefinition found : scanner.findCandidateComponents(name)) {
-                types.add(
-                        ClassUtils.resolveClassName(
-                                Objects.requireNonNull(found.getBeanClassName()),
-                                beans.getBeanClassLoader()));
+                types.add(ClassUtils.resolveClassName(
+                        Objects.requireNonNull(found.getBeanClassName()), beans.getBeanClassLoader()));
             }
         }
         types.addAll(EventSubtypeFinder.find(beans));
@@ -46,8 +43,7 @@ final class BusEventTypes {
     }
 
     private static List<String> packages(ConfigurableListableBeanFactory beans) {
-        List<String> packages =
-                new ArrayList<>(List.of(RemoteApplicationEvent.class.getPackageName()));
+        List<String> packages = new ArrayList<>(List.of(RemoteApplicationEvent.class.getPackageName()));
         if (beans.containsBeanDefinition(CONVERTER)
                 && beans.getBeanDefinition(CONVERTER).getPropertyValues().get("packagesToScan")
                         instanceof String[] scanned) {

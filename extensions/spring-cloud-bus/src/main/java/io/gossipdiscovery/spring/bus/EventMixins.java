@@ -2,10 +2,8 @@ package io.gossipdiscovery.spring.bus;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
-
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
 import org.springframework.cloud.bus.event.UnknownRemoteApplicationEvent;
-
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.util.StdConverter;
 
@@ -31,8 +29,7 @@ final class EventMixins {
         @Override
         public String convert(String name) {
             try {
-                Class<?> type =
-                        Class.forName(name, false, RemoteApplicationEvent.class.getClassLoader());
+                Class<?> type = Class.forName(name, false, RemoteApplicationEvent.class.getClassLoader());
                 if (RemoteApplicationEvent.class.isAssignableFrom(type)) {
                     return name;
                 }

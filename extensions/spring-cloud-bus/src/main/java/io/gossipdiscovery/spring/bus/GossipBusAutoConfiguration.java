@@ -4,7 +4,6 @@ import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
 import io.gossipdiscovery.spring.internal.events.NodeSubscriptions;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

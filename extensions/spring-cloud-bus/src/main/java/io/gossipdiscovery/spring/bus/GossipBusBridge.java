@@ -6,15 +6,13 @@ import io.gossipdiscovery.messaging.Messaging;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.bus.BusBridge;
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
-
-import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Sends the events of Spring Cloud Bus to all members, as JSON, and receives theirs.

@@ -1,15 +1,13 @@
 package io.gossipdiscovery.spring.test;
 
 import io.gossipdiscovery.model.Instance;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.test.context.TestContextAnnotationUtils;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.test.context.TestContextAnnotationUtils;
 
 /**
  * The cluster that the annotations of a test class describe. Test classes with equal clusters share
@@ -27,11 +25,9 @@ record ClusterSpec(List<List<Instance>> instances) {
      * @throws IllegalStateException if the annotations are invalid
      */
     static @Nullable ClusterSpec of(Class<?> testClass) {
-        GossipTest test =
-                TestContextAnnotationUtils.findMergedAnnotation(testClass, GossipTest.class);
+        GossipTest test = TestContextAnnotationUtils.findMergedAnnotation(testClass, GossipTest.class);
         Set<FakeInstance> fakes =
-                TestContextAnnotationUtils.getMergedRepeatableAnnotations(
-                        testClass, FakeInstance.class);
+                TestContextAnnotationUtils.getMergedRepeatableAnnotations(testClass, FakeInstance.class);
         if (test == null) {
             if (!fakes.isEmpty()) {
                 throw wrong(testClass, "has @FakeInstance but no @GossipTest: add @GossipTest");
@@ -39,9 +35,7 @@ record ClusterSpec(List<List<Instance>> instances) {
             return null;
         }
         if (test.nodes() < 0 || test.nodes() > MAX_NODES) {
-            throw wrong(
-                    testClass,
-                    "has @GossipTest(nodes = " + test.nodes() + "): write 0 to " + MAX_NODES);
+            throw wrong(testClass, "has @GossipTest(nodes = " + test.nodes() + "): write 0 to " + MAX_NODES);
         }
         List<List<Instance>> instances = new ArrayList<>();
         for (int i = 0; i < test.nodes(); i++) {
@@ -76,9 +70,7 @@ record ClusterSpec(List<List<Instance>> instances) {
         for (String entry : fake.metadata()) {
             int equals = entry.indexOf('=');
             if (equals < 1) {
-                throw wrong(
-                        testClass,
-                        "has a @FakeInstance with the metadata '" + entry + "': write name=value");
+                throw wrong(testClass, "has a @FakeInstance with the metadata '" + entry + "': write name=value");
             }
             metadata.put(entry.substring(0, equals), entry.substring(equals + 1));
         }

@@ -5,7 +5,7 @@ import io.gossipdiscovery.spring.internal.properties.TestIsolation;
 import io.gossipdiscovery.test.GossipTestCluster;
 import io.gossipdiscovery.test.internal.MemoryCluster;
 import io.gossipdiscovery.test.internal.MemoryNetwork;
-
+import java.util.Map;
 import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -16,31 +16,23 @@ import org.springframework.core.env.MutablePropertySources;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.MergedContextConfiguration;
 
-import java.util.Map;
-
 /** Adds a cluster in memory to a test context, and lets the application's node join it. */
 record GossipTestContextCustomizer(ClusterSpec spec) implements ContextCustomizer {
     private static final String PREFIX = "gossip.discovery.";
 
     @Override
-    public void customizeContext(
-            ConfigurableApplicationContext context, MergedContextConfiguration merged) {
+    public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration merged) {
         MutablePropertySources sources = context.getEnvironment().getPropertySources();
-        sources.addFirst(
-                new MapPropertySource(TestIsolation.MEMORY_CLUSTER_SOURCE, requiredSettings()));
+        sources.addFirst(new MapPropertySource(TestIsolation.MEMORY_CLUSTER_SOURCE, requiredSettings()));
         sources.addLast(new MapPropertySource("gossipTestDefaults", defaultSettings()));
         BeanDefinitionRegistry registry = (BeanDefinitionRegistry) context.getBeanFactory();
         MemoryNetwork network = new MemoryNetwork();
-        add(
-                registry,
-                NodeStarter.class,
-                new RootBeanDefinition(NodeStarter.class, () -> network::start));
+        add(registry, NodeStarter.class, new RootBeanDefinition(NodeStarter.class, () -> network::start));
         add(
                 registry,
                 TestClusterLifecycle.class,
                 new RootBeanDefinition(
-                        TestClusterLifecycle.class,
-                        () -> new TestClusterLifecycle(spec, network, context)));
+                        TestClusterLifecycle.class, () -> new TestClusterLifecycle(spec, network, context)));
         add(
                 registry,
                 GossipTestCluster.class,
@@ -49,8 +41,7 @@ record GossipTestContextCustomizer(ClusterSpec spec) implements ContextCustomize
                         () -> context.getBean(TestClusterLifecycle.class).cluster()));
     }
 
-    private static void add(
-            BeanDefinitionRegistry registry, Class<?> type, RootBeanDefinition definition) {
+    private static void add(BeanDefinitionRegistry registry, Class<?> type, RootBeanDefinition definition) {
         definition.setRole(BeanDefinition.ROLE_INFRASTRUCTURE);
         // Exclude the bean from AOT code generation. This customizer also runs in AOT mode, and
         // registers the bean itself.

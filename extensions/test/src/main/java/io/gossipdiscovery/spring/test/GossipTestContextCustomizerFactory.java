@@ -1,10 +1,9 @@
 package io.gossipdiscovery.spring.test;
 
+import java.util.List;
 import org.springframework.test.context.ContextConfigurationAttributes;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
-
-import java.util.List;
 
 /**
  * Reads {@link GossipTest} from a test class, its superclasses and enclosing classes. Without the
@@ -16,8 +15,6 @@ final class GossipTestContextCustomizerFactory implements ContextCustomizerFacto
     public ContextCustomizer createContextCustomizer(
             Class<?> testClass, List<ContextConfigurationAttributes> configuration) {
         ClusterSpec spec = ClusterSpec.of(testClass);
-        return spec == null
-                ? new IsolationContextCustomizer()
-                : new GossipTestContextCustomizer(spec);
+        return spec == null ? new IsolationContextCustomizer() : new GossipTestContextCustomizer(spec);
     }
 }

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.test;
 
 import io.gossipdiscovery.test.GossipTestCluster;
-
 import org.springframework.context.ApplicationContext;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.test;
 
 import io.gossipdiscovery.spring.internal.properties.TestIsolation;
-
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.MergedContextConfiguration;
@@ -12,8 +11,7 @@ import org.springframework.test.context.MergedContextConfiguration;
  */
 record IsolationContextCustomizer() implements ContextCustomizer {
     @Override
-    public void customizeContext(
-            ConfigurableApplicationContext context, MergedContextConfiguration merged) {
+    public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration merged) {
         TestIsolation.isolate(context.getEnvironment());
     }
 }

@@ -6,11 +6,9 @@ import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.test.GossipTestCluster;
 import io.gossipdiscovery.test.internal.MemoryCluster;
 import io.gossipdiscovery.test.internal.MemoryNetwork;
-
+import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.context.SmartLifecycle;
-
-import java.util.stream.Stream;
 
 /**
  * Runs the in-memory nodes that form a test cluster with the application under test, for as long as
@@ -21,12 +19,8 @@ final class TestClusterLifecycle implements SmartLifecycle, AutoCloseable {
     private volatile boolean running;
 
     TestClusterLifecycle(ClusterSpec spec, MemoryNetwork network, BeanFactory beans) {
-        cluster =
-                MemoryCluster.start(
-                        network,
-                        beans.getBean(NodeConfig.class),
-                        spec.instances(),
-                        () -> application(beans));
+        cluster = MemoryCluster.start(
+                network, beans.getBean(NodeConfig.class), spec.instances(), () -> application(beans));
     }
 
     GossipTestCluster cluster() {

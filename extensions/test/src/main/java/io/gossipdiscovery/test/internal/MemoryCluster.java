@@ -9,7 +9,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.test.GossipTestCluster;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -151,10 +150,7 @@ public final class MemoryCluster implements GossipTestCluster {
         while (!differing.isEmpty()) {
             if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
                 throw new IllegalStateException(
-                        "The cluster did not converge in "
-                                + timeout
-                                + ": "
-                                + String.join("; ", differing));
+                        "The cluster did not converge in " + timeout + ": " + String.join("; ", differing));
             }
             LockSupport.parkNanos(POLL_NANOS);
             differing = differing();
@@ -188,11 +184,7 @@ public final class MemoryCluster implements GossipTestCluster {
 
     private GossipDiscovery startNode(int node) {
         Address address = address(node);
-        BindConfig bind =
-                NodeConfig.lan()
-                        .bind()
-                        .withAddress(address.host())
-                        .withPorts(address.port(), address.port());
+        BindConfig bind = NodeConfig.lan().bind().withAddress(address.host()).withPorts(address.port(), address.port());
         GossipDiscovery started = network.start(config.bind(bind), new FixedSeeds(first.size()));
         first.get(node).forEach(started::register);
         return started;
@@ -211,7 +203,8 @@ public final class MemoryCluster implements GossipTestCluster {
     private synchronized List<String> differing() {
         List<String> differing = new ArrayList<>();
         List<GossipDiscovery> oneSide = running().filter(this::isCutOff).toList();
-        List<GossipDiscovery> otherSide = running().filter(node -> !isCutOff(node)).toList();
+        List<GossipDiscovery> otherSide =
+                running().filter(node -> !isCutOff(node)).toList();
         boolean isWhole = oneSide.isEmpty() || otherSide.isEmpty();
         for (List<GossipDiscovery> side : List.of(oneSide, otherSide)) {
             Map<String, Instance> offered = new TreeMap<>();
@@ -226,12 +219,11 @@ public final class MemoryCluster implements GossipTestCluster {
                     catalog.services().stream()
                             .flatMap(service -> catalog.all(service).stream())
                             .filter(it -> !it.isRegistered() && !it.isExternal())
-                            .forEach(
-                                    it -> seen.put(it.instance().key() + " (dead)", it.instance()));
+                            .forEach(it -> seen.put(it.instance().key() + " (dead)", it.instance()));
                 }
-                if (!seen.equals(offered) && !(mayBeIsolated && node.diagnostics().isIsolated())) {
-                    differing.add(
-                            node.self() + " sees " + seen.keySet() + " of " + offered.keySet());
+                if (!seen.equals(offered)
+                        && !(mayBeIsolated && node.diagnostics().isIsolated())) {
+                    differing.add(node.self() + " sees " + seen.keySet() + " of " + offered.keySet());
                 }
             }
         }
@@ -259,9 +251,7 @@ public final class MemoryCluster implements GossipTestCluster {
                     continue; // Only what live members say about themselves is compared.
                 }
                 String suspicion = listing.state().mayHaveStopped() ? " (suspect)" : "";
-                seen.put(
-                        listing.node() + " " + listing.instance().key() + suspicion,
-                        listing.instance());
+                seen.put(listing.node() + " " + listing.instance().key() + suspicion, listing.instance());
             }
         }
         return seen;

@@ -10,7 +10,6 @@ import io.gossipdiscovery.internal.transport.PortProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.model.Address;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.HashMap;
@@ -52,15 +51,11 @@ public final class MemoryNetwork {
         }
 
         @Override
-        public void probe(
-                PortCheckScheduler.Check check,
-                PortProbe.Threads threads,
-                PortProbe.Listener listener) {
+        public void probe(PortCheckScheduler.Check check, PortProbe.Threads threads, PortProbe.Listener listener) {
             if (check instanceof PortCheckScheduler.InstanceCheck it) {
                 boolean isRunning =
                         it.node().map(node -> at(node.address()).isPresent()).orElse(true);
-                listener.ended(
-                        isRunning ? TcpProbe.Result.ACCEPTED : TcpProbe.Result.REFUSED, null);
+                listener.ended(isRunning ? TcpProbe.Result.ACCEPTED : TcpProbe.Result.REFUSED, null);
             } else {
                 Network.super.probe(check, threads, listener); // calls use real sockets
             }
@@ -71,8 +66,7 @@ public final class MemoryNetwork {
      * Binds a transport to an address of this network. Throws if the port is in use or the address
      * is a wildcard.
      */
-    private synchronized Transport bind(EventLoopThread loop, InetAddress ip, int port)
-            throws IOException {
+    private synchronized Transport bind(EventLoopThread loop, InetAddress ip, int port) throws IOException {
         Address wanted = Address.of(ip, port != 0 ? port : FIRST_PORT);
         if (wanted.isWildcard()) {
             throw new IOException("An in-memory network has no wildcard address");

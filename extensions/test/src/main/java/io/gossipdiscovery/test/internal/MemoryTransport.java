@@ -7,9 +7,6 @@ import io.gossipdiscovery.internal.transport.Counters.Count;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.internal.transport.TransportListener;
 import io.gossipdiscovery.model.Address;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connects one node to a {@link MemoryNetwork}. As with sockets, delivery is asynchronous: each
@@ -30,8 +28,7 @@ final class MemoryTransport implements Transport {
     private final Address address;
     private final Executor loop;
     private final Counters counters;
-    private final List<Consumer<TransportListener>> early =
-            new ArrayList<>(); // used on the event loop
+    private final List<Consumer<TransportListener>> early = new ArrayList<>(); // used on the event loop
     private @Nullable TransportListener listener;
 
     /**
@@ -121,12 +118,10 @@ final class MemoryTransport implements Transport {
     }
 
     private void tellBroken(MemoryTransport watcher) {
-        watcher.later(
-                () -> {
-                    watcher.counters.add(Count.LIFELINES_BROKEN, 1);
-                    watcher.take(
-                            listener -> listener.tcpChanged(address, TcpOutcome.LIFELINE_BROKEN));
-                });
+        watcher.later(() -> {
+            watcher.counters.add(Count.LIFELINES_BROKEN, 1);
+            watcher.take(listener -> listener.tcpChanged(address, TcpOutcome.LIFELINE_BROKEN));
+        });
     }
 
     /**
@@ -153,13 +148,11 @@ final class MemoryTransport implements Transport {
     private void deliver(TransportKind kind, Address from, ByteBuffer packet) {
         boolean isUdp = kind == TransportKind.UDP;
         int bytes = packet.remaining();
-        later(
-                () -> {
-                    counters.add(isUdp ? Count.UDP_RECEIVED : Count.TCP_RECEIVED, 1);
-                    counters.add(
-                            isUdp ? Count.UDP_BYTES_RECEIVED : Count.TCP_BYTES_RECEIVED, bytes);
-                    take(listener -> listener.packetReceived(kind, from, packet));
-                });
+        later(() -> {
+            counters.add(isUdp ? Count.UDP_RECEIVED : Count.TCP_RECEIVED, 1);
+            counters.add(isUdp ? Count.UDP_BYTES_RECEIVED : Count.TCP_BYTES_RECEIVED, bytes);
+            take(listener -> listener.packetReceived(kind, from, packet));
+        });
     }
 
     private void arrive(Consumer<TransportListener> arrival) {

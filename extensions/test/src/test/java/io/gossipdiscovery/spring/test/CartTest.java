@@ -3,11 +3,14 @@ package io.gossipdiscovery.spring.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.test.GossipTestCluster;
-
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -18,12 +21,6 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.web.client.RestClient;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-
 /** Covers everything that an application's own test can do with its cluster. */
 @SpringBootTest(
         properties = {
@@ -33,32 +30,31 @@ import java.util.List;
 @GossipTest(nodes = 3)
 @FakeInstance(service = "stock", port = 8081, metadata = "zone=a")
 @FakeInstance(service = "stock", port = 8082, metadata = "zone=b")
-@FakeInstance(
-        service = "billing",
-        id = "b1",
-        host = "10.9.8.7",
-        port = 443,
-        secure = true,
-        node = 2)
+@FakeInstance(service = "billing", id = "b1", host = "10.9.8.7", port = 443, secure = true, node = 2)
 class CartTest {
-    @Autowired DiscoveryClient client;
-    @Autowired GossipTestCluster cluster;
-    @Autowired GossipNode node;
-    @Autowired RestClient.Builder calls;
+    @Autowired
+    DiscoveryClient client;
+
+    @Autowired
+    GossipTestCluster cluster;
+
+    @Autowired
+    GossipNode node;
+
+    @Autowired
+    RestClient.Builder calls;
 
     private HttpServer server;
 
     @BeforeEach
     void serve() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext(
-                "/",
-                exchange -> {
-                    byte[] answer = "in stock".getBytes(StandardCharsets.UTF_8);
-                    exchange.sendResponseHeaders(200, answer.length);
-                    exchange.getResponseBody().write(answer);
-                    exchange.close();
-                });
+        server.createContext("/", exchange -> {
+            byte[] answer = "in stock".getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(200, answer.length);
+            exchange.getResponseBody().write(answer);
+            exchange.close();
+        });
         server.start();
     }
 

@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.test.GossipTestCluster;
-
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,13 +21,6 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ApplicationContext;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextManager;
-
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.stream.IntStream;
 
 /** Which contexts share a cluster, and what misuse says. */
 @Tag("slow")
@@ -50,21 +48,18 @@ class GossipTestContextsTest {
         List<Class<?>> tests = List.of(One.class, Other.class, Alone.class);
         ExecutorService threads = Executors.newFixedThreadPool(tests.size());
         try {
-            List<CompletableFuture<ApplicationContext>> starting =
-                    tests.stream()
-                            .map(
-                                    test ->
-                                            CompletableFuture.supplyAsync(
-                                                    () -> context(test), threads))
-                            .toList();
+            List<CompletableFuture<ApplicationContext>> starting = tests.stream()
+                    .map(test -> CompletableFuture.supplyAsync(() -> context(test), threads))
+                    .toList();
             List<ApplicationContext> contexts =
                     starting.stream().map(CompletableFuture::join).toList();
 
+            assertThat(contexts).map(this::listed).containsExactly(List.of(8081), List.of(9091, 9092), List.of());
             assertThat(contexts)
-                    .map(this::listed)
-                    .containsExactly(List.of(8081), List.of(9091, 9092), List.of());
-            assertThat(contexts)
-                    .map(context -> context.getBean(GossipNode.class).discovery().members().size())
+                    .map(context -> context.getBean(GossipNode.class)
+                            .discovery()
+                            .members()
+                            .size())
                     .containsExactly(2, 3, 1);
         } finally {
             threads.shutdown();
@@ -129,10 +124,7 @@ class GossipTestContextsTest {
 
     @SpringBootTest(
             webEnvironment = WebEnvironment.NONE,
-            properties = {
-                "gossip.discovery.bind.address=0.0.0.0",
-                "gossip.discovery.advertise.address=10.0.0.7"
-            })
+            properties = {"gossip.discovery.bind.address=0.0.0.0", "gossip.discovery.advertise.address=10.0.0.7"})
     @GossipTest
     @FakeInstance(service = "stock", port = 8083)
     static class Elsewhere {}

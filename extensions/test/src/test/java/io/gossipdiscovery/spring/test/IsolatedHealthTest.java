@@ -6,14 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.spring.internal.actuator.GossipHealthIndicator;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.test.GossipTestCluster;
-
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
-
-import java.time.Duration;
 
 /** Health of an application that loses the connection to all other nodes. */
 @SpringBootTest(
@@ -25,9 +23,14 @@ import java.time.Duration;
 class IsolatedHealthTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    @Autowired private GossipTestCluster cluster;
-    @Autowired private GossipNode node;
-    @Autowired private GossipHealthIndicator indicator;
+    @Autowired
+    private GossipTestCluster cluster;
+
+    @Autowired
+    private GossipNode node;
+
+    @Autowired
+    private GossipHealthIndicator indicator;
 
     @Test
     void anIsolatedNodeHasTheConfiguredStatus() {

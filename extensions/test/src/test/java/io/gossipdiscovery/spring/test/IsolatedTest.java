@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,9 +16,6 @@ import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestPropertySource;
-
-import java.util.ArrayList;
-import java.util.List;
 
 /** Tests without {@link GossipTest} meet nobody, however they make their context. */
 @Tag("slow")
@@ -35,12 +33,11 @@ class IsolatedTest {
         List<NodeConfig> configs = List.of(config(ByBoot.class), config(BySpring.class));
 
         assertThat(configs)
-                .allSatisfy(
-                        config -> {
-                            assertThat(config.cluster()).startsWith("test-");
-                            assertThat(config.seeds()).isEmpty();
-                            assertThat(config.bind().firstPort()).isZero();
-                        })
+                .allSatisfy(config -> {
+                    assertThat(config.cluster()).startsWith("test-");
+                    assertThat(config.seeds()).isEmpty();
+                    assertThat(config.bind().firstPort()).isZero();
+                })
                 .extracting(NodeConfig::cluster)
                 .doesNotHaveDuplicates();
         assertThat(context(BySpring.class).getBean(GossipNode.class).discovery().members())
@@ -82,7 +79,6 @@ class IsolatedTest {
     static class SameAsBySpring extends BySpring {}
 
     @ContextConfiguration(classes = CartApplication.class)
-    @TestPropertySource(
-            properties = {"spring.application.name=cart", "gossip.discovery.cluster=shop"})
+    @TestPropertySource(properties = {"spring.application.name=cart", "gossip.discovery.cluster=shop"})
     static class Named {}
 }

@@ -8,7 +8,9 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.ServiceInstancesChangedEvent;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.test.GossipTestCluster;
-
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -16,10 +18,6 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
-
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /** An application loses its gossip with the only node of a service. */
 @SpringBootTest(classes = CartApplication.class, properties = "spring.application.name=cart")
@@ -36,24 +34,18 @@ class LastResortTest {
             @Autowired DiscoveryClient client,
             @Autowired ConfigurableApplicationContext context) {
         List<Integer> sizes = new CopyOnWriteArrayList<>();
-        context.addApplicationListener(
-                ApplicationListener.forPayload(
-                        payload -> {
-                            if (payload instanceof ServiceInstancesChangedEvent event
-                                    && event.service().equals("prices")) {
-                                sizes.add(event.after().size());
-                            }
-                        }));
+        context.addApplicationListener(ApplicationListener.forPayload(payload -> {
+            if (payload instanceof ServiceInstancesChangedEvent event
+                    && event.service().equals("prices")) {
+                sizes.add(event.after().size());
+            }
+        }));
         cluster.register(0, Instance.of("prices", "prices-1", "127.0.0.1", 8081));
         await().atMost(LIMIT).until(() -> sizes.equals(List.of(1)));
 
         cluster.partition(0);
 
-        await().atMost(LIMIT)
-                .until(
-                        () ->
-                                node.catalog().all("prices").stream()
-                                        .noneMatch(CatalogEntry::isRegistered));
+        await().atMost(LIMIT).until(() -> node.catalog().all("prices").stream().noneMatch(CatalogEntry::isRegistered));
         assertThat(client.getInstances("prices")).hasSize(1);
         assertThat(client.getServices()).contains("prices");
         assertThat(sizes).containsExactly(1);

@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.test.GossipTestCluster;
-
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -17,8 +16,11 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 @FakeInstance(service = "stock", port = 8082) // on node 1
 class StockLookupTest {
 
-    @Autowired DiscoveryClient client;
-    @Autowired GossipTestCluster cluster;
+    @Autowired
+    DiscoveryClient client;
+
+    @Autowired
+    GossipTestCluster cluster;
 
     @Test
     void aKilledInstanceDisappears() {

@@ -9,9 +9,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.SiteLink;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -26,6 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The values of one member's valid records, which follow the member's metadata as it changes. */
 final class DecodedRecords {
@@ -48,8 +46,7 @@ final class DecodedRecords {
      *
      * @param dropped gets the reason for each record that is left out
      */
-    NodeMetadata update(
-            MemberMetadata metadata, InstanceHostValidator validator, Consumer<String> dropped) {
+    NodeMetadata update(MemberMetadata metadata, InstanceHostValidator validator, Consumer<String> dropped) {
         if (result != null && metadata == source) {
             return result;
         }
@@ -67,37 +64,29 @@ final class DecodedRecords {
                 added.add(instance);
             }
         }
-        List<ExternalInstance> validExternal =
-                result == null ? List.of() : result.externalInstances();
+        List<ExternalInstance> validExternal = result == null ? List.of() : result.externalInstances();
         if (isExternalChanged) {
             external.removeIf(replaced::contains);
             external.addAll(added);
             external.sort(EXTERNAL_ORDER);
-            validExternal =
-                    distinct(
-                            external,
-                            ExternalInstance::key,
-                            2 * Limits.EXTERNAL_INSTANCES,
-                            dropped);
+            validExternal = distinct(external, ExternalInstance::key, 2 * Limits.EXTERNAL_INSTANCES, dropped);
         }
         List<SiteLink> links = valuesOf(RecordCodec.LINK, SiteLink.class);
         links.sort(Comparator.comparing(SiteLink::site));
-        SortedMap<String, String> labels =
-                valuesOf(RecordCodec.LABELS, RecordCodec.Labels.class).stream()
-                        .findFirst()
-                        .map(RecordCodec.Labels::entries)
-                        .orElse(Collections.emptySortedMap());
+        SortedMap<String, String> labels = valuesOf(RecordCodec.LABELS, RecordCodec.Labels.class).stream()
+                .findFirst()
+                .map(RecordCodec.Labels::entries)
+                .orElse(Collections.emptySortedMap());
         List<Instance> instances = valuesOf(RecordCodec.instanceKind(labels), Instance.class);
         List<NodeProblem> problems = valuesOf(RecordCodec.PROBLEM, NodeProblem.class);
         source = metadata;
-        result =
-                new NodeMetadata(
-                        metadata.version(),
-                        labels,
-                        distinct(instances, Instance::key, Limits.INSTANCES, dropped),
-                        validExternal,
-                        distinct(links, SiteLink::site, Limits.LINKS, dropped),
-                        distinct(problems, NodeProblem::kind, problems.size(), dropped));
+        result = new NodeMetadata(
+                metadata.version(),
+                labels,
+                distinct(instances, Instance::key, Limits.INSTANCES, dropped),
+                validExternal,
+                distinct(links, SiteLink::site, Limits.LINKS, dropped),
+                distinct(problems, NodeProblem::kind, problems.size(), dropped));
         return result;
     }
 
@@ -105,10 +94,9 @@ final class DecodedRecords {
             MetadataRecord record, InstanceHostValidator validator, Consumer<String> dropped) {
         Optional<Object> value = RecordCodec.decode(record, dropped);
         // This node has checked its own instances when they were registered.
-        Optional<String> problem =
-                value.filter(it -> record.source() == null)
-                        .flatMap(RecordCodec::registeredInstance)
-                        .flatMap(validator::problem);
+        Optional<String> problem = value.filter(it -> record.source() == null)
+                .flatMap(RecordCodec::registeredInstance)
+                .flatMap(validator::problem);
         problem.ifPresent(dropped);
         return problem.isPresent() ? null : value.orElse(null);
     }
@@ -121,8 +109,7 @@ final class DecodedRecords {
     }
 
     /** Keeps the first value with each name, up to a limit. */
-    private static <T> List<T> distinct(
-            List<T> all, Function<T, Object> name, int limit, Consumer<String> dropped) {
+    private static <T> List<T> distinct(List<T> all, Function<T, Object> name, int limit, Consumer<String> dropped) {
         Map<Object, T> kept = new LinkedHashMap<>();
         for (T value : all) {
             if (kept.size() == limit) {

@@ -6,9 +6,6 @@ import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts an instance to and from bytes. The same format is used wherever an instance is sent: in
@@ -95,15 +93,12 @@ public final class InstanceCodec {
         String service = in.name("");
         String id = in.name("");
         Codec remote = in.nextGroup();
-        Instance instance =
-                Instance.of(service, id, in.name(""), in.port(0))
-                        .withSecure(in.flag(false))
-                        .withStatus(in.constant(InstanceStatus.UP, InstanceStatus.UNKNOWN))
-                        .withVersion(in.name(""))
-                        .withMetadata(in.texts(Collections.emptySortedMap()));
-        return remote.hasRemaining()
-                ? instance.withRemote(readOrWrite(remote, ANY_REMOTE))
-                : instance;
+        Instance instance = Instance.of(service, id, in.name(""), in.port(0))
+                .withSecure(in.flag(false))
+                .withStatus(in.constant(InstanceStatus.UP, InstanceStatus.UNKNOWN))
+                .withVersion(in.name(""))
+                .withMetadata(in.texts(Collections.emptySortedMap()));
+        return remote.hasRemaining() ? instance.withRemote(readOrWrite(remote, ANY_REMOTE)) : instance;
     }
 
     private static Instance.Remote readOrWrite(Codec codec, Instance.Remote remote) {

@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.catalog.records;
 import io.gossipdiscovery.internal.common.UrlParts;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -21,9 +20,8 @@ import java.util.regex.Pattern;
  */
 public record InstanceHostValidator(Address owner, Address here) {
     /** The names of loopback in RFC 6761 §6.3 and in the hosts files of common systems. */
-    private static final Pattern LOOPBACK_NAME =
-            Pattern.compile(
-                    "(?i)((.*\\.)?localhost|localhost[46]?(\\.localdomain[46]?)?|ip(6|v6)-(localhost|loopback))\\.?");
+    private static final Pattern LOOPBACK_NAME = Pattern.compile(
+            "(?i)((.*\\.)?localhost|localhost[46]?(\\.localdomain[46]?)?|ip(6|v6)-(localhost|loopback))\\.?");
 
     /**
      * Forbidden addresses that the general rules do not catch: the broadcast address, and the IPv6
@@ -40,17 +38,12 @@ public record InstanceHostValidator(Address owner, Address here) {
     /** Returns why the node must not use an instance, or empty if it may. */
     public Optional<String> problem(Instance instance) {
         boolean isHost = !allowsWellFormed(instance.host());
-        String host =
-                isHost ? instance.host() : instance.metadata().get(Instance.MANAGEMENT_ADDRESS);
+        String host = isHost ? instance.host() : instance.metadata().get(Instance.MANAGEMENT_ADDRESS);
         if (host == null || allowsWellFormed(host)) {
             return Optional.empty();
         }
-        return Optional.of(
-                "the %s of %s is '%s', which is a loopback, link-local or multicast address"
-                        .formatted(
-                                isHost ? "host" : "metadata " + Instance.MANAGEMENT_ADDRESS,
-                                instance.service(),
-                                host));
+        return Optional.of("the %s of %s is '%s', which is a loopback, link-local or multicast address"
+                .formatted(isHost ? "host" : "metadata " + Instance.MANAGEMENT_ADDRESS, instance.service(), host));
     }
 
     /** Throws an {@link IllegalArgumentException} if the node must not use an instance. */

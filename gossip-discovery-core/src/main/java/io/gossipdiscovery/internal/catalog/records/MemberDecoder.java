@@ -12,9 +12,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.ProblemKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the protocol's snapshots into {@link Member}s. It stands between the protocol and its
@@ -63,25 +61,19 @@ public final class MemberDecoder implements SwimListener, Listeners {
      * Passes on the problems that this node announces for the transports, each with its text, or
      * without one if it does not apply.
      */
-    public void describe(
-            @Nullable TransportFault fault, BiConsumer<ProblemKind, Optional<String>> announce) {
+    public void describe(@Nullable TransportFault fault, BiConsumer<ProblemKind, Optional<String>> announce) {
         announce.accept(
-                ProblemKind.UDP_BLOCKED,
-                text(fault, TransportKind.UDP, "%s and %s cannot reach each other by UDP."));
+                ProblemKind.UDP_BLOCKED, text(fault, TransportKind.UDP, "%s and %s cannot reach each other by UDP."));
         announce.accept(
-                ProblemKind.TCP_BLOCKED,
-                text(fault, TransportKind.TCP, "%s does not receive TCP data from %s."));
+                ProblemKind.TCP_BLOCKED, text(fault, TransportKind.TCP, "%s does not receive TCP data from %s."));
     }
 
-    private Optional<String> text(
-            @Nullable TransportFault fault, TransportKind transport, String format) {
+    private Optional<String> text(@Nullable TransportFault fault, TransportKind transport, String format) {
         return Optional.ofNullable(fault)
                 .filter(it -> it.transport() == transport)
-                .filter(
-                        it ->
-                                isInLane(here)
-                                        || !isInLane(it.sender().address())
-                                                && !isInLane(it.receiver().address()))
+                .filter(it -> isInLane(here)
+                        || !isInLane(it.sender().address())
+                                && !isInLane(it.receiver().address()))
                 .map(it -> format.formatted(nameOf(it.receiver()), nameOf(it.sender())));
     }
 
@@ -129,15 +121,14 @@ public final class MemberDecoder implements SwimListener, Listeners {
             InstanceHostValidator validator = new InstanceHostValidator(owner.address(), here);
             decoded = Optional.of(records.update(metadata, validator, it -> dropped(owner, it)));
         }
-        Member member =
-                new Member(
-                        snapshot.id(),
-                        snapshot.status(),
-                        snapshot.incarnation(),
-                        decoded,
-                        snapshot.isFlapping(),
-                        snapshot.isUnresponsive(),
-                        snapshot.isSilent());
+        Member member = new Member(
+                snapshot.id(),
+                snapshot.status(),
+                snapshot.incarnation(),
+                decoded,
+                snapshot.isFlapping(),
+                snapshot.isUnresponsive(),
+                snapshot.isSilent());
         return new Decoded(member, records);
     }
 
@@ -147,12 +138,11 @@ public final class MemberDecoder implements SwimListener, Listeners {
     }
 
     private void tell(Consumer<MemberListener> call) {
-        listeners.notify(
-                listener -> {
-                    if (listener instanceof MemberListener interested) {
-                        call.accept(interested);
-                    }
-                });
+        listeners.notify(listener -> {
+            if (listener instanceof MemberListener interested) {
+                call.accept(interested);
+            }
+        });
     }
 
     private record Decoded(Member member, @Nullable DecodedRecords records) {}

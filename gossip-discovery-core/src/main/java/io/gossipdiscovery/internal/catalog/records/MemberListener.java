@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.catalog.records;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-
 import org.jspecify.annotations.Nullable;
 
 /** A listener of the protocol that also receives the members in their decoded form. */

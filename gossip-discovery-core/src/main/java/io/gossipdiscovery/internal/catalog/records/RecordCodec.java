@@ -16,9 +16,6 @@ import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +26,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Defines the kinds of records, converts each of them to and from bytes, and gives the protocol its
@@ -65,17 +63,15 @@ public final class RecordCodec implements RecordHints {
     private static final ExternalInstance ANY_EXTERNAL =
             new ExternalInstance(InstanceCodec.ANY_INSTANCE, ExternalState.BESIDE, 0, false);
     public static final SiteLink ANY_LINK =
-            new SiteLink(
-                    "a", "b", 0, SiteLink.State.DISCONNECTED, Instant.EPOCH, Duration.ZERO, "");
+            new SiteLink("a", "b", 0, SiteLink.State.DISCONNECTED, Instant.EPOCH, Duration.ZERO, "");
 
     /** The value of a {@link #LABELS} record, which has names and values up to its end. */
     record Labels(SortedMap<String, String> entries) {
         void write(Codec out) {
-            entries.forEach(
-                    (name, value) -> {
-                        out.name(name);
-                        out.text(value, Limits.METADATA_BYTES);
-                    });
+            entries.forEach((name, value) -> {
+                out.name(name);
+                out.text(value, Limits.METADATA_BYTES);
+            });
         }
 
         static Labels read(Codec in) {
@@ -184,7 +180,8 @@ public final class RecordCodec implements RecordHints {
 
     /** Returns an upper bound for the bytes that an external instance adds to a node's metadata. */
     public static int size(ExternalInstance external) {
-        return encode(new RecordKey(EXTERNAL_INSTANCE, Limits.RECORDS), external).size();
+        return encode(new RecordKey(EXTERNAL_INSTANCE, Limits.RECORDS), external)
+                .size();
     }
 
     @Override
@@ -199,14 +196,13 @@ public final class RecordCodec implements RecordHints {
     private static int countEntries(MetadataRecord record) {
         Codec in = reader(record);
         try {
-            int entries =
-                    switch (record.key().kind()) {
-                        case LABELS -> Labels.count(in);
-                        case INSTANCE, LANE_INSTANCE -> InstanceCodec.skipToMetadata(in).count(0);
-                        case EXTERNAL_INSTANCE ->
-                                InstanceCodec.skipToMetadata(in.nextGroup()).count(0);
-                        default -> 0;
-                    };
+            int entries = switch (record.key().kind()) {
+                case LABELS -> Labels.count(in);
+                case INSTANCE, LANE_INSTANCE -> InstanceCodec.skipToMetadata(in).count(0);
+                case EXTERNAL_INSTANCE ->
+                    InstanceCodec.skipToMetadata(in.nextGroup()).count(0);
+                default -> 0;
+            };
             return Math.min(entries, Limits.ENTRIES);
         } catch (InvalidPacketException e) {
             return 0; // an invalid record has no decoded form

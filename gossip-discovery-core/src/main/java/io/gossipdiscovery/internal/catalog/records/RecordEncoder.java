@@ -7,9 +7,6 @@ import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.SiteLink;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -18,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns what this node registers into records. An instance keeps the key of its record for as long
@@ -39,9 +37,7 @@ public final class RecordEncoder {
     public RecordEncoder(SortedMap<String, String> labels) {
         instanceKind = RecordCodec.instanceKind(labels);
         this.labels =
-                labels.isEmpty()
-                        ? List.of()
-                        : encodeAll(RecordCodec.LABELS, List.of(new RecordCodec.Labels(labels)));
+                labels.isEmpty() ? List.of() : encodeAll(RecordCodec.LABELS, List.of(new RecordCodec.Labels(labels)));
     }
 
     /** Returns the records with which the node starts. */
@@ -67,12 +63,10 @@ public final class RecordEncoder {
         List<MetadataRecord> records = new ArrayList<>(labels);
         records.addAll(own.values());
         records.addAll(encodeAll(RecordCodec.LINK, links));
-        if (records.stream().mapToInt(it -> it.value().length + FRAME_BYTES).sum()
-                > Limits.OWN_BYTES) {
-            throw new IllegalArgumentException(
-                    "The metadata of all instances and links of this node is larger than "
-                            + Limits.OWN_BYTES
-                            + " bytes. Register fewer instances or less metadata.");
+        if (records.stream().mapToInt(it -> it.value().length + FRAME_BYTES).sum() > Limits.OWN_BYTES) {
+            throw new IllegalArgumentException("The metadata of all instances and links of this node is larger than "
+                    + Limits.OWN_BYTES
+                    + " bytes. Register fewer instances or less metadata.");
         }
         ownRecords = own;
         externalRecords = encodeExternal(external);
@@ -108,8 +102,7 @@ public final class RecordEncoder {
         return next;
     }
 
-    private static MetadataRecord encode(
-            int kind, long number, Object value, @Nullable MetadataRecord last) {
+    private static MetadataRecord encode(int kind, long number, Object value, @Nullable MetadataRecord last) {
         return last != null && last.key().number() == number && value.equals(last.source())
                 ? last
                 : RecordCodec.encode(new RecordKey(kind, number), value);

@@ -1,12 +1,10 @@
 package io.gossipdiscovery.internal.node.callbacks;
 
 import io.gossipdiscovery.internal.common.BackgroundLog;
-
-import org.slf4j.Logger;
-
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
 
 /**
  * Runs application callbacks in order, and tracks the memory that the queued callbacks use so that
@@ -54,11 +52,10 @@ public final class CallbackQueue {
     /** Queues a callback, even if the queue is full. */
     public void add(int payloadBytes, Runnable callback) {
         long bytes = MESSAGE_BYTES + payloadBytes;
-        thread.execute(
-                () -> {
-                    waitingBytes.addAndGet(-bytes);
-                    runSafely(callback);
-                });
+        thread.execute(() -> {
+            waitingBytes.addAndGet(-bytes);
+            runSafely(callback);
+        });
         // Count the bytes only after execute(), because that call may throw.
         waitingBytes.addAndGet(bytes);
     }

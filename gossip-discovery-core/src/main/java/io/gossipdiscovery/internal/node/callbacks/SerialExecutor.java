@@ -1,10 +1,9 @@
 package io.gossipdiscovery.internal.node.callbacks;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs tasks in order and one at a time, on a thread that it borrows from a pool while it has work.

@@ -8,10 +8,6 @@ import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,6 +15,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /** An {@link EventQueue} that calls all of its subscribers on a single thread. Thread-safe. */
 public final class SubscriberQueue implements EventQueue {
@@ -60,9 +58,7 @@ public final class SubscriberQueue implements EventQueue {
     @Override
     public Subscription subscribe(String name, Consumer<UserEvent> subscriber) {
         Subscriber added =
-                new Subscriber(
-                        Limits.checkName("name", name),
-                        Objects.requireNonNull(subscriber, "subscriber"));
+                new Subscriber(Limits.checkName("name", name), Objects.requireNonNull(subscriber, "subscriber"));
         subscribers.add(added);
         return () -> subscribers.remove(added);
     }
@@ -99,11 +95,7 @@ public final class SubscriberQueue implements EventQueue {
             losses.merge(
                     lost.publisher(),
                     lost,
-                    (a, b) ->
-                            new EventsLost(
-                                    a.publisher(),
-                                    Math.min(a.from(), b.from()),
-                                    Math.max(a.to(), b.to())));
+                    (a, b) -> new EventsLost(a.publisher(), Math.min(a.from(), b.from()), Math.max(a.to(), b.to())));
         }
     }
 
@@ -146,8 +138,7 @@ public final class SubscriberQueue implements EventQueue {
             Thread.currentThread().interrupt();
         }
         if (!queue.isEmpty() && !subscribers.isEmpty()) {
-            log.warn(
-                    "This application stops listening before it has handled all events that it has received");
+            log.warn("This application stops listening before it has handled all events that it has received");
         }
         subscribers.clear();
         lossListeners.clear();

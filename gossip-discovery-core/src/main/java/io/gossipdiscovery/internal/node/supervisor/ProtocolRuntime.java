@@ -15,7 +15,6 @@ import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Random;
@@ -60,15 +59,7 @@ public final class ProtocolRuntime {
         Random random = new Random(new SecureRandom().nextLong());
         firstRecords = new RecordEncoder(config.labels()).first();
         decoder = new MemberDecoder(self.address(), this::notifyListeners);
-        swim =
-                new Swim(
-                        self,
-                        config,
-                        WireVersions.CURRENT,
-                        RecordCodec.HINTS,
-                        random,
-                        transport,
-                        decoder);
+        swim = new Swim(self, config, WireVersions.CURRENT, RecordCodec.HINTS, random, transport, decoder);
         driver = new ProtocolDriver(eventLoop, transport, swim, this::notifyListeners, owner);
     }
 
@@ -87,12 +78,11 @@ public final class ProtocolRuntime {
     public void startAfter(List<Member> known, boolean hasLostEvents) {
         driver.command(now -> notifyListeners(listener -> reset(listener, known)));
         driver.start(firstRecords);
-        List<NodeId> peers =
-                known.stream()
-                        .skip(1)
-                        .filter(member -> member.status() != MemberStatus.LEFT)
-                        .map(Member::id)
-                        .toList();
+        List<NodeId> peers = known.stream()
+                .skip(1)
+                .filter(member -> member.status() != MemberStatus.LEFT)
+                .map(Member::id)
+                .toList();
         driver.command(now -> swim.takeOver(peers, hasLostEvents));
     }
 

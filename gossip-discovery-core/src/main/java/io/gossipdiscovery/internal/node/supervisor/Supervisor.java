@@ -3,12 +3,10 @@ package io.gossipdiscovery.internal.node.supervisor;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.common.DaemonThreads;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
-
-import org.slf4j.Logger;
-
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
 
 /**
  * Replaces the {@link ProtocolRuntime} of a node after a fatal error, and notices if it makes no
@@ -156,8 +154,7 @@ public final class Supervisor {
         if (overdueChecks == CHECKS_UNTIL_STUCK) {
             log.error(
                     "This node has made no progress for 10 s. It learns of no changes, and other nodes treat it as suspect",
-                    BackgroundLog.stackOf(
-                            runtime.eventLoop().stackTrace().toArray(StackTraceElement[]::new)));
+                    BackgroundLog.stackOf(runtime.eventLoop().stackTrace().toArray(StackTraceElement[]::new)));
         } else if (wasStuck && overdueChecks < CHECKS_UNTIL_STUCK) {
             log.info("This node makes progress again");
         }

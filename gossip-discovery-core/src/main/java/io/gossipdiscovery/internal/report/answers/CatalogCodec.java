@@ -15,7 +15,6 @@ import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Failover;
 import io.gossipdiscovery.routing.Priority;
-
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,16 +28,9 @@ import java.util.function.UnaryOperator;
  * selections, so each is sent once, and then referred to by its position.
  */
 final class CatalogCodec {
-    private static final CatalogEntry ANY_ENTRY =
-            new CatalogEntry(
-                    Codec.ANY_NODE,
-                    InstanceCodec.ANY_INSTANCE,
-                    InstanceState.UNKNOWN,
-                    false,
-                    false,
-                    Optional.empty());
-    private static final Site.Link ANY_LINK =
-            new Site.Link(Codec.ANY_NODE, false, RecordCodec.ANY_LINK);
+    private static final CatalogEntry ANY_ENTRY = new CatalogEntry(
+            Codec.ANY_NODE, InstanceCodec.ANY_INSTANCE, InstanceState.UNKNOWN, false, false, Optional.empty());
+    private static final Site.Link ANY_LINK = new Site.Link(Codec.ANY_NODE, false, RecordCodec.ANY_LINK);
 
     private final List<CatalogEntry> entries;
     private final Map<CatalogEntry, Integer> positions = new HashMap<>();
@@ -49,10 +41,11 @@ final class CatalogCodec {
     }
 
     static ReportedCatalog readOrWrite(Codec codec, ReportedCatalog catalog) {
-        List<CatalogEntry> distinct =
-                catalog.listings().values().stream().flatMap(Listing::entries).distinct().toList();
-        CatalogCodec table =
-                new CatalogCodec(codec.groups(distinct, ANY_ENTRY, CatalogCodec::entry));
+        List<CatalogEntry> distinct = catalog.listings().values().stream()
+                .flatMap(Listing::entries)
+                .distinct()
+                .toList();
+        CatalogCodec table = new CatalogCodec(codec.groups(distinct, ANY_ENTRY, CatalogCodec::entry));
         Site anySite = new Site(ANY_LINK.report().site(), List.of(ANY_LINK), List.of());
         return new ReportedCatalog(
                 codec.varint(catalog.version()),
@@ -65,21 +58,17 @@ final class CatalogCodec {
                         Map.entry("", ReportedCatalog.NONE),
                         it -> name(codec, it),
                         it -> codec.group(group -> table.listing(group, it))),
-                codec.isReading() && !codec.hasRemaining()
-                        ? Map.of()
-                        : lanes(codec, catalog.lanes()));
+                codec.isReading() && !codec.hasRemaining() ? Map.of() : lanes(codec, catalog.lanes()));
     }
 
     private static Map<String, Map<String, List<CatalogEntry>>> lanes(
             Codec codec, Map<String, Map<String, List<CatalogEntry>>> lanes) {
-        UnaryOperator<Map<String, List<CatalogEntry>>> services =
-                it ->
-                        map(
-                                codec,
-                                it,
-                                Map.entry("", List.of()),
-                                codec::name,
-                                entries -> codec.groups(entries, ANY_ENTRY, CatalogCodec::entry));
+        UnaryOperator<Map<String, List<CatalogEntry>>> services = it -> map(
+                codec,
+                it,
+                Map.entry("", List.of()),
+                codec::name,
+                entries -> codec.groups(entries, ANY_ENTRY, CatalogCodec::entry));
         return map(codec, lanes, Map.entry("", Map.of()), codec::name, services);
     }
 
@@ -90,14 +79,11 @@ final class CatalogCodec {
                 state(codec, entry.state()),
                 codec.flag(entry.isRegistered()),
                 codec.flag(entry.isAnswering()),
-                Optional.ofNullable(
-                        codec.optional(
-                                entry.external().orElse(null),
-                                new CatalogEntry.External(ExternalState.BESIDE, 0),
-                                it ->
-                                        new CatalogEntry.External(
-                                                codec.constant(it.state(), ExternalState.BESIDE),
-                                                codec.counter(it.version())))));
+                Optional.ofNullable(codec.optional(
+                        entry.external().orElse(null),
+                        new CatalogEntry.External(ExternalState.BESIDE, 0),
+                        it -> new CatalogEntry.External(
+                                codec.constant(it.state(), ExternalState.BESIDE), codec.counter(it.version())))));
     }
 
     /** A state is sent by name, so that a later release can add one in any position. */
@@ -115,11 +101,10 @@ final class CatalogCodec {
                 codec.groups(
                         site.links(),
                         ANY_LINK,
-                        (group, it) ->
-                                new Site.Link(
-                                        group.node(it.node()),
-                                        group.flag(it.isReplying()),
-                                        RecordCodec.readOrWrite(group, it.report()))),
+                        (group, it) -> new Site.Link(
+                                group.node(it.node()),
+                                group.flag(it.isReplying()),
+                                RecordCodec.readOrWrite(group, it.report()))),
                 names(codec, site.services()));
     }
 
@@ -130,30 +115,24 @@ final class CatalogCodec {
                 references(codec, listing.remote()),
                 new Selection(
                         codec.groups(
-                                selection.candidates(),
-                                Candidate.of(ANY_ENTRY, Priority.HEALTHY),
-                                this::candidate),
+                                selection.candidates(), Candidate.of(ANY_ENTRY, Priority.HEALTHY), this::candidate),
                         references(codec, selection.entries()),
                         reasons(codec, selection.leftOut()),
                         reasons(codec, selection.remoteLeftOut()),
-                        Optional.ofNullable(
-                                codec.optional(
-                                        selection.failover().orElse(null),
-                                        new Failover(0, Map.of()),
-                                        it -> failover(codec, it))),
+                        Optional.ofNullable(codec.optional(
+                                selection.failover().orElse(null),
+                                new Failover(0, Map.of()),
+                                it -> failover(codec, it))),
                         codec.flag(selection.isLastResort())));
     }
 
     private Candidate<CatalogEntry> candidate(Codec codec, Candidate<CatalogEntry> candidate) {
-        return Router.candidateOf(
-                        reference(codec, candidate.instance()), codec.name(candidate.site()))
+        return Router.candidateOf(reference(codec, candidate.instance()), codec.name(candidate.site()))
                 .withPriority(
-                        codec.constant(candidate.priority(), Priority.LAST_RESORT),
-                        codec.count(candidate.rank()));
+                        codec.constant(candidate.priority(), Priority.LAST_RESORT), codec.count(candidate.rank()));
     }
 
-    private Map<CatalogEntry, InstanceState> reasons(
-            Codec codec, Map<CatalogEntry, InstanceState> reasons) {
+    private Map<CatalogEntry, InstanceState> reasons(Codec codec, Map<CatalogEntry, InstanceState> reasons) {
         return map(
                 codec,
                 reasons,
@@ -193,11 +172,7 @@ final class CatalogCodec {
     }
 
     private static <K, V> Map<K, V> map(
-            Codec codec,
-            Map<K, V> map,
-            Map.Entry<K, V> example,
-            UnaryOperator<K> key,
-            UnaryOperator<V> value) {
+            Codec codec, Map<K, V> map, Map.Entry<K, V> example, UnaryOperator<K> key, UnaryOperator<V> value) {
         Map<K, V> copy = new LinkedHashMap<>();
         codec.list(
                         List.copyOf(map.entrySet()),

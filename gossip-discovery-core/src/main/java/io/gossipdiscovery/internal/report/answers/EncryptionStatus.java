@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.report.answers;
 
 import io.gossipdiscovery.model.Address;
-
 import java.util.List;
 
 /**
@@ -16,8 +15,7 @@ import java.util.List;
  * @param isUnprotected whether the node accepts packets that are not encrypted, although it binds
  *     or advertises an address other than loopback
  */
-public record EncryptionStatus(
-        List<String> keys, List<Address> membersWithoutLastKey, boolean isUnprotected) {
+public record EncryptionStatus(List<String> keys, List<Address> membersWithoutLastKey, boolean isUnprotected) {
     /** Creates a status with copies of both lists. */
     public EncryptionStatus {
         keys = List.copyOf(keys);

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.report.answers;
 
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
 import java.time.Instant;
 import java.util.List;
 

@@ -8,7 +8,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,8 +26,7 @@ import java.util.Map;
  * @param nodeStatus DEAD after a crash, SUSPECT if the node does not reply, otherwise ALIVE
  * @param isExternal whether the node registers the instance on behalf of another process
  */
-public record MonitoredInstance(
-        NodeId node, Instance instance, MemberStatus nodeStatus, boolean isExternal) {
+public record MonitoredInstance(NodeId node, Instance instance, MemberStatus nodeStatus, boolean isExternal) {
     /**
      * How long a crashed instance stays listed for monitoring. There is one exception: if a service
      * has no running instance left, the instance that crashed last stays listed for as long as this
@@ -40,8 +38,7 @@ public record MonitoredInstance(
      * Returns the instances to monitor: the running ones from {@code catalog}, followed by the
      * crashed ones from {@code ended}, which must be sorted oldest first.
      */
-    public static List<MonitoredInstance> list(
-            Catalog catalog, List<TerminatedInstance> ended, Instant now) {
+    public static List<MonitoredInstance> list(Catalog catalog, List<TerminatedInstance> ended, Instant now) {
         List<MonitoredInstance> all = running(catalog);
         Map<String, TerminatedInstance> lastAtAddress = new LinkedHashMap<>();
         Map<String, Instant> lastOfService = new HashMap<>();
@@ -56,7 +53,8 @@ public record MonitoredInstance(
             }
         }
         for (TerminatedInstance it : lastAtAddress.values()) {
-            boolean isLast = it.at().equals(lastOfService.get(it.instance().key().service()));
+            boolean isLast =
+                    it.at().equals(lastOfService.get(it.instance().key().service()));
             if (it.isCrash() && (isLast || it.at().isAfter(now.minus(AFTER_CRASH)))) {
                 all.add(new MonitoredInstance(it.node(), it.instance(), MemberStatus.DEAD, false));
             }
@@ -71,11 +69,8 @@ public record MonitoredInstance(
             for (CatalogEntry it : catalog.all(service)) {
                 // The instances of a dead member are listed as crashed.
                 if (it.site().isEmpty() && (it.isRegistered() || it.isExternal())) {
-                    MemberStatus status =
-                            it.state().mayHaveStopped() ? MemberStatus.SUSPECT : MemberStatus.ALIVE;
-                    all.add(
-                            new MonitoredInstance(
-                                    it.node(), it.instance(), status, it.isExternal()));
+                    MemberStatus status = it.state().mayHaveStopped() ? MemberStatus.SUSPECT : MemberStatus.ALIVE;
+                    all.add(new MonitoredInstance(it.node(), it.instance(), status, it.isExternal()));
                 }
             }
         }

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.report.answers;
 
 import io.gossipdiscovery.model.Instance;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -13,8 +12,7 @@ import java.util.SortedMap;
  * @param unreachable the node's instances to which a caller recently could not connect
  * @param notes the node's other settings, its health and its counters, as text for people
  */
-public record NodeReport(
-        SortedMap<String, String> settings, List<Instance.Key> unreachable, List<String> notes) {
+public record NodeReport(SortedMap<String, String> settings, List<Instance.Key> unreachable, List<String> notes) {
 
     /** Returns the whole report as text, for a bug report. */
     public List<String> lines() {

@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.report.answers;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
-
 import java.util.List;
 import java.util.Optional;
 

@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.report.answers;
 import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -34,19 +33,15 @@ public final class PrometheusTargets {
     /** Returns the target groups, each with one target. */
     public static List<Map<String, Object>> of(List<MonitoredInstance> all) {
         Set<NodeId> withActuator = new HashSet<>();
-        all.stream()
-                .filter(it -> it.hasActuator() && !it.isExternal())
-                .forEach(it -> withActuator.add(it.node()));
+        all.stream().filter(it -> it.hasActuator() && !it.isExternal()).forEach(it -> withActuator.add(it.node()));
         Set<String> urls = new HashSet<>();
         List<Map<String, Object>> groups = new ArrayList<>();
         for (MonitoredInstance it : all) {
             // If one instance of a process has an actuator, skip its instances that have none, such
             // as a gRPC server. The actuator already serves the metrics of the whole process.
-            boolean hasMetrics =
-                    it.hasActuator() || it.isCheckable() && !withActuator.contains(it.node());
+            boolean hasMetrics = it.hasActuator() || it.isCheckable() && !withActuator.contains(it.node());
             String address = address(it.instance());
-            boolean isSwitchedOff =
-                    "-1".equals(it.instance().metadata().get(MetadataKeys.MANAGEMENT_PORT));
+            boolean isSwitchedOff = "-1".equals(it.instance().metadata().get(MetadataKeys.MANAGEMENT_PORT));
             String path = it.instance().metadata().get(MetadataKeys.MANAGEMENT_PATH);
             if (hasMetrics && !isSwitchedOff && urls.add(address + " " + path)) {
                 groups.add(Map.of("targets", List.of(address), "labels", labels(it)));
@@ -58,9 +53,7 @@ public final class PrometheusTargets {
     private static String address(Instance instance) {
         Map<String, String> metadata = instance.metadata();
         String host = metadata.getOrDefault(Instance.MANAGEMENT_ADDRESS, instance.host());
-        String port =
-                metadata.getOrDefault(
-                        MetadataKeys.MANAGEMENT_PORT, Integer.toString(instance.port()));
+        String port = metadata.getOrDefault(MetadataKeys.MANAGEMENT_PORT, Integer.toString(instance.port()));
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 
@@ -68,9 +61,7 @@ public final class PrometheusTargets {
         Instance instance = it.instance();
         Map<String, String> metadata = instance.metadata();
         Map<String, String> labels = new TreeMap<>();
-        String scheme =
-                metadata.getOrDefault(
-                        MetadataKeys.MANAGEMENT_SCHEME, instance.secure() ? "https" : "http");
+        String scheme = metadata.getOrDefault(MetadataKeys.MANAGEMENT_SCHEME, instance.secure() ? "https" : "http");
         // Only set the scheme for HTTPS, so that an instance cannot downgrade a scrape job that
         // uses TLS.
         if (scheme.equalsIgnoreCase("https")) {
@@ -86,13 +77,8 @@ public final class PrometheusTargets {
         labels.put(META + "version", instance.version());
         labels.put(META + "zone", metadata.getOrDefault("zone", ""));
         labels.put(META + "status", it.status());
-        metadata.forEach(
-                (name, value) ->
-                        labels.put(
-                                META
-                                        + "metadata_"
-                                        + NOT_IN_LABEL_NAME.matcher(name).replaceAll("_"),
-                                value));
+        metadata.forEach((name, value) ->
+                labels.put(META + "metadata_" + NOT_IN_LABEL_NAME.matcher(name).replaceAll("_"), value));
         return labels;
     }
 }

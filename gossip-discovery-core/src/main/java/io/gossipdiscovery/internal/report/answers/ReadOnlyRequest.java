@@ -14,9 +14,6 @@ import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.MemberStatus;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request that a read-only client sends to a node, together with the format of its response. The
@@ -65,20 +63,18 @@ public sealed interface ReadOnlyRequest<R> {
         }
     }
 
-    private static @Nullable ReadOnlyRequest<?> readOrWriteAny(
-            Codec codec, ReadOnlyRequest<?> request) {
+    private static @Nullable ReadOnlyRequest<?> readOrWriteAny(Codec codec, ReadOnlyRequest<?> request) {
         // The position determines a request's tag on the wire, so new ones must be added at the
         // end.
-        List<ReadOnlyRequest<?>> kinds =
-                List.of(
-                        new Traffic(),
-                        new Details(Codec.ANY_NODE.address()),
-                        new Terminated(),
-                        new Report(),
-                        new Selections(Optional.empty()),
-                        new Calls(0),
-                        new Diagnose(),
-                        new Canary(new CanaryCheck("", "", 0)));
+        List<ReadOnlyRequest<?>> kinds = List.of(
+                new Traffic(),
+                new Details(Codec.ANY_NODE.address()),
+                new Terminated(),
+                new Report(),
+                new Selections(Optional.empty()),
+                new Calls(0),
+                new Diagnose(),
+                new Canary(new CanaryCheck("", "", 0)));
         return codec.oneOf(kinds, request, (it, fields) -> it.readOrWrite(fields));
     }
 
@@ -104,16 +100,14 @@ public sealed interface ReadOnlyRequest<R> {
             return codec.groups(
                     response,
                     new MemberTraffic(Codec.ANY_NODE, NEVER, NEVER),
-                    (group, it) ->
-                            new MemberTraffic(
-                                    group.node(it.member()),
-                                    group.group(ages -> readOrWrite(ages, it.udp())),
-                                    group.group(ages -> readOrWrite(ages, it.tcp()))));
+                    (group, it) -> new MemberTraffic(
+                            group.node(it.member()),
+                            group.group(ages -> readOrWrite(ages, it.udp())),
+                            group.group(ages -> readOrWrite(ages, it.tcp()))));
         }
 
         private static MemberTraffic.Ages readOrWrite(Codec codec, MemberTraffic.Ages ages) {
-            return new MemberTraffic.Ages(
-                    age(codec, ages.sinceUnanswered()), age(codec, ages.sinceReceived()));
+            return new MemberTraffic.Ages(age(codec, ages.sinceUnanswered()), age(codec, ages.sinceReceived()));
         }
 
         /** Reads or writes a duration as milliseconds plus 1, so that 0 can stand for null. */
@@ -139,26 +133,23 @@ public sealed interface ReadOnlyRequest<R> {
 
         @Override
         public Optional<MemberDetails> readOrWrite(Codec codec, Optional<MemberDetails> response) {
-            return Optional.ofNullable(
-                    codec.optional(
-                            response.orElse(null),
-                            new MemberDetails(Codec.ANY_NODE, MemberStatus.ALIVE, List.of()),
-                            it ->
-                                    new MemberDetails(
-                                            codec.node(it.member()),
-                                            codec.constant(it.status(), MemberStatus.SUSPECT),
-                                            steps(codec, it.history()))));
+            return Optional.ofNullable(codec.optional(
+                    response.orElse(null),
+                    new MemberDetails(Codec.ANY_NODE, MemberStatus.ALIVE, List.of()),
+                    it -> new MemberDetails(
+                            codec.node(it.member()),
+                            codec.constant(it.status(), MemberStatus.SUSPECT),
+                            steps(codec, it.history()))));
         }
 
         private static List<MemberDetails.Step> steps(Codec codec, List<MemberDetails.Step> steps) {
             return codec.groups(
                     steps,
                     new MemberDetails.Step(Instant.EPOCH, false, ""),
-                    (group, it) ->
-                            new MemberDetails.Step(
-                                    Instant.ofEpochMilli(group.int64(it.at().toEpochMilli())),
-                                    group.flag(it.isRestart()),
-                                    group.text(it.text(), MAX_RESPONSE_BYTES)));
+                    (group, it) -> new MemberDetails.Step(
+                            Instant.ofEpochMilli(group.int64(it.at().toEpochMilli())),
+                            group.flag(it.isRestart()),
+                            group.text(it.text(), MAX_RESPONSE_BYTES)));
         }
 
         @Override
@@ -174,15 +165,9 @@ public sealed interface ReadOnlyRequest<R> {
      */
     record Terminated() implements ReadOnlyRequest<List<TerminatedInstance>> {
         @Override
-        public List<TerminatedInstance> readOrWrite(
-                Codec codec, List<TerminatedInstance> response) {
-            TerminatedInstance any =
-                    new TerminatedInstance(
-                            Codec.ANY_NODE,
-                            InstanceCodec.ANY_INSTANCE,
-                            TerminatedInstance.Cause.UNKNOWN,
-                            Instant.EPOCH,
-                            null);
+        public List<TerminatedInstance> readOrWrite(Codec codec, List<TerminatedInstance> response) {
+            TerminatedInstance any = new TerminatedInstance(
+                    Codec.ANY_NODE, InstanceCodec.ANY_INSTANCE, TerminatedInstance.Cause.UNKNOWN, Instant.EPOCH, null);
             return codec.groups(response, any, Terminated::instance);
         }
 
@@ -214,10 +199,8 @@ public sealed interface ReadOnlyRequest<R> {
                     codec.groups(
                             response.unreachable(),
                             InstanceCodec.ANY_INSTANCE.key(),
-                            (group, it) ->
-                                    new Instance.Key(
-                                            group.text(it.service(), Limits.VALUE_BYTES),
-                                            group.name(it.id()))),
+                            (group, it) -> new Instance.Key(
+                                    group.text(it.service(), Limits.VALUE_BYTES), group.name(it.id()))),
                     codec.list(response.notes(), "", it -> codec.text(it, MAX_RESPONSE_BYTES)));
         }
 
@@ -237,9 +220,7 @@ public sealed interface ReadOnlyRequest<R> {
         @Override
         public Selections readOrWrite(Codec codec) {
             return new Selections(
-                    Optional.ofNullable(
-                            codec.optional(
-                                    service.orElse(null), "", it -> CatalogCodec.name(codec, it))));
+                    Optional.ofNullable(codec.optional(service.orElse(null), "", it -> CatalogCodec.name(codec, it))));
         }
 
         @Override
@@ -287,10 +268,7 @@ public sealed interface ReadOnlyRequest<R> {
         @Override
         public Optional<Diagnosis> readOrWrite(Codec codec, Optional<Diagnosis> response) {
             return Optional.ofNullable(
-                    codec.optional(
-                            response.orElse(null),
-                            new Diagnosis(List.of(), null),
-                            it -> it.readOrWrite(codec)));
+                    codec.optional(response.orElse(null), new Diagnosis(List.of(), null), it -> it.readOrWrite(codec)));
         }
 
         @Override
@@ -306,26 +284,22 @@ public sealed interface ReadOnlyRequest<R> {
     record Canary(CanaryCheck check) implements ReadOnlyRequest<Optional<CanaryCheck.Result>> {
         @Override
         public Canary readOrWrite(Codec codec) {
-            return new Canary(
-                    new CanaryCheck(
-                            codec.text(check.service(), Limits.PAYLOAD_BYTES),
-                            codec.text(check.version(), Limits.PAYLOAD_BYTES),
-                            codec.count(check.minRequests())));
+            return new Canary(new CanaryCheck(
+                    codec.text(check.service(), Limits.PAYLOAD_BYTES),
+                    codec.text(check.version(), Limits.PAYLOAD_BYTES),
+                    codec.count(check.minRequests())));
         }
 
         @Override
-        public Optional<CanaryCheck.Result> readOrWrite(
-                Codec codec, Optional<CanaryCheck.Result> response) {
-            return Optional.ofNullable(
-                    codec.optional(
-                            response.orElse(null),
-                            CanaryCheck.Result.NOT_ASKED,
-                            it ->
-                                    new CanaryCheck.Result(
-                                            codec.flag(it.passed()),
-                                            codec.text(it.message(), MAX_RESPONSE_BYTES),
-                                            it.canary().readOrWrite(codec),
-                                            it.others().readOrWrite(codec))));
+        public Optional<CanaryCheck.Result> readOrWrite(Codec codec, Optional<CanaryCheck.Result> response) {
+            return Optional.ofNullable(codec.optional(
+                    response.orElse(null),
+                    CanaryCheck.Result.NOT_ASKED,
+                    it -> new CanaryCheck.Result(
+                            codec.flag(it.passed()),
+                            codec.text(it.message(), MAX_RESPONSE_BYTES),
+                            it.canary().readOrWrite(codec),
+                            it.others().readOrWrite(codec))));
         }
 
         @Override

@@ -7,7 +7,6 @@ import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ServiceName;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -36,12 +35,8 @@ public record ReportedCatalog(
         Map<String, Map<String, List<CatalogEntry>>> lanes)
         implements Catalog {
 
-    static final Listing NONE =
-            new Listing(
-                    List.of(),
-                    List.of(),
-                    new Selection(
-                            List.of(), List.of(), Map.of(), Map.of(), Optional.empty(), false));
+    static final Listing NONE = new Listing(
+            List.of(), List.of(), new Selection(List.of(), List.of(), Map.of(), Map.of(), Optional.empty(), false));
 
     /** The results of the catalog's methods for one name. */
     record Listing(List<CatalogEntry> all, List<CatalogEntry> remote, Selection selection) {
@@ -73,12 +68,7 @@ public record ReportedCatalog(
             listings.put(name.toLowerCase(Locale.ROOT), Listing.of(catalog, name));
         }
         return new ReportedCatalog(
-                catalog.version(),
-                catalog.services(),
-                catalog.sites(),
-                catalog.home(),
-                listings,
-                catalog.lanes());
+                catalog.version(), catalog.services(), catalog.sites(), catalog.home(), listings, catalog.lanes());
     }
 
     /** Returns all names that lead to instances, including those that the catalog does not list. */
@@ -90,11 +80,7 @@ public record ReportedCatalog(
                 names.add(ServiceName.parse(imported).service());
             }
         }
-        catalog.home()
-                .ifPresent(
-                        home ->
-                                catalog.services()
-                                        .forEach(it -> names.add(ServiceName.inSite(it, home))));
+        catalog.home().ifPresent(home -> catalog.services().forEach(it -> names.add(ServiceName.inSite(it, home))));
         return names;
     }
 
@@ -103,12 +89,9 @@ public record ReportedCatalog(
      */
     public ReportedCatalog without(Predicate<CatalogEntry> isUnusable) {
         ReportedCatalog filtered = map((name, it) -> it.without(isUnusable));
-        return filtered.map(
-                (name, it) ->
-                        it.equals(listings.get(name))
-                                ? it
-                                : new Listing(
-                                        it.all, it.remote, filtered.select(name, any -> true)));
+        return filtered.map((name, it) -> it.equals(listings.get(name))
+                ? it
+                : new Listing(it.all, it.remote, filtered.select(name, any -> true)));
     }
 
     private ReportedCatalog map(BiFunction<String, Listing, Listing> change) {

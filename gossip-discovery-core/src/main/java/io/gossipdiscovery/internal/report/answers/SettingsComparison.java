@@ -17,10 +17,7 @@ import java.util.TreeMap;
  * @param differences values that differ from the most frequent one, and the members that use them
  */
 public record SettingsComparison(
-        List<String> members,
-        List<String> missing,
-        SortedMap<String, String> common,
-        List<Difference> differences) {
+        List<String> members, List<String> missing, SortedMap<String, String> common, List<Difference> differences) {
 
     /**
      * Finds the values that differ from the most common one.
@@ -28,11 +25,11 @@ public record SettingsComparison(
      * @param reports the reports of the members that answered, by address
      * @param missing live members that did not answer
      */
-    public static SettingsComparison of(
-            SortedMap<String, NodeReport> reports, List<String> missing) {
+    public static SettingsComparison of(SortedMap<String, NodeReport> reports, List<String> missing) {
         SortedMap<String, SortedMap<String, List<String>>> settings = new TreeMap<>();
         for (Map.Entry<String, NodeReport> report : reports.entrySet()) {
-            for (Map.Entry<String, String> setting : report.getValue().settings().entrySet()) {
+            for (Map.Entry<String, String> setting :
+                    report.getValue().settings().entrySet()) {
                 settings.computeIfAbsent(setting.getKey(), name -> new TreeMap<>())
                         .computeIfAbsent(setting.getValue(), value -> new ArrayList<>())
                         .add(report.getKey());
@@ -40,19 +37,15 @@ public record SettingsComparison(
         }
         SortedMap<String, String> common = new TreeMap<>();
         List<Difference> differences = new ArrayList<>();
-        settings.forEach(
-                (name, members) -> {
-                    String most =
-                            Collections.max(
-                                            members.entrySet(),
-                                            Comparator.comparing(it -> it.getValue().size()))
-                                    .getKey();
-                    common.put(name, most);
-                    members.remove(most);
-                    members.forEach(
-                            (value, who) ->
-                                    differences.add(new Difference(name, value, most, who)));
-                });
+        settings.forEach((name, members) -> {
+            String most = Collections.max(
+                            members.entrySet(),
+                            Comparator.comparing(it -> it.getValue().size()))
+                    .getKey();
+            common.put(name, most);
+            members.remove(most);
+            members.forEach((value, who) -> differences.add(new Difference(name, value, most, who)));
+        });
         return new SettingsComparison(List.copyOf(reports.keySet()), missing, common, differences);
     }
 

@@ -8,11 +8,9 @@ import io.gossipdiscovery.internal.balancer.CallSeries;
 import io.gossipdiscovery.internal.balancer.Symptom;
 import io.gossipdiscovery.internal.report.Sentences;
 import io.gossipdiscovery.internal.report.metrics.MemberGroup;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Too many calls of a series are bad. This is the only rule that judges calls for people, whether
@@ -66,10 +64,7 @@ final class Anomaly {
         BadCallRate recent = whole.calls() == 0 ? NONE : worstPeriod(RECENT_CALLS, PAUSE_SECONDS);
         stated = recent.calls() == 0 ? whole : recent;
         healthySeconds = healthySeconds();
-        hasEnded =
-                recent.calls() == 0
-                        || healthySeconds >= END_SECONDS
-                        || !wasBadWithin(MEMORY_SECONDS);
+        hasEnded = recent.calls() == 0 || healthySeconds >= END_SECONDS || !wasBadWithin(MEMORY_SECONDS);
     }
 
     static Optional<Anomaly> among(MemberGroup<?> group, Metric metric) {
@@ -102,8 +97,7 @@ final class Anomaly {
             if (it.bad() < it.calls()) {
                 long count = Math.min(left, it.bad());
                 double scaled = it.scaledBad() * count / it.bad();
-                BadCallRate last =
-                        new BadCallRate(count, count, scaled, scaled, it.fromAge(), it.toAge());
+                BadCallRate last = new BadCallRate(count, count, scaled, scaled, it.fromAge(), it.toAge());
                 buckets.set(i, last);
                 buckets.add(i + 1, it.minus(last));
                 return;
@@ -122,10 +116,7 @@ final class Anomaly {
         BadCallRate worst = NONE;
         BadCallRate period = NONE;
         BadCallRate worstMoment = NONE;
-        for (int i = 0;
-                i < buckets.size()
-                        && (period.calls() < maxCalls || period.toAge() < CallSeries.MINUTE);
-                i++) {
+        for (int i = 0; i < buckets.size() && (period.calls() < maxCalls || period.toAge() < CallSeries.MINUTE); i++) {
             period = period.plus(buckets.get(i));
             BadCallRate moment = momentFrom(i);
             worstMoment = moment.bad() > worstMoment.bad() ? moment : worstMoment;
@@ -146,9 +137,7 @@ final class Anomaly {
     private BadCallRate momentFrom(int index) {
         BadCallRate first = buckets.get(index);
         BadCallRate moment = first;
-        for (int i = index - 1;
-                i >= 0 && first.fromAge() - buckets.get(i).toAge() < MOMENT_SECONDS - 1;
-                i--) {
+        for (int i = index - 1; i >= 0 && first.fromAge() - buckets.get(i).toAge() < MOMENT_SECONDS - 1; i--) {
             moment = moment.plus(buckets.get(i));
         }
         return moment;
@@ -159,9 +148,7 @@ final class Anomaly {
      * moment.
      */
     private boolean isLasting(BadCallRate rest) {
-        return rest.calls() == 0
-                ? rest.fromAge() >= MOMENT_SECONDS
-                : threshold.evidenceOf(rest) > LIKELY;
+        return rest.calls() == 0 ? rest.fromAge() >= MOMENT_SECONDS : threshold.evidenceOf(rest) > LIKELY;
     }
 
     private boolean isHealthy(BadCallRate some, BadCallRate bad) {
@@ -269,11 +256,7 @@ final class Anomaly {
     String summary(String which) {
         boolean isPast = isIdle() || isOver();
         return "%s of the %s%s %s."
-                .formatted(
-                        stated.percentage(),
-                        isPast ? "recent " : "",
-                        which,
-                        threshold.verb(isPast));
+                .formatted(stated.percentage(), isPast ? "recent " : "", which, threshold.verb(isPast));
     }
 
     /**
@@ -286,22 +269,16 @@ final class Anomaly {
         if (stated.scaledCalls() > stated.calls()) {
             text.append(" in a sample");
         }
-        if (metric() == Metric.ERRORS
-                && latestError != null
-                && latestError != Symptom.ERROR
-                && !isOver()) {
+        if (metric() == Metric.ERRORS && latestError != null && latestError != Symptom.ERROR && !isOver()) {
             text.append(", of which the latest ").append(latestError.text());
         }
         if (metric() == Metric.LATENCY) {
-            text.append(
-                    series.waiting() == 0 ? "" : ", with " + series.waiting() + " still waiting");
-            text.append(
-                    ". The p95 latency rose from about %s to %s"
-                            .formatted(
-                                    Sentences.duration(threshold.baseline.quantileMillis(0.95)),
-                                    Sentences.duration(
-                                            series.between(stated.fromAge(), stated.toAge())
-                                                    .quantileMillis(0.95))));
+            text.append(series.waiting() == 0 ? "" : ", with " + series.waiting() + " still waiting");
+            text.append(". The p95 latency rose from about %s to %s"
+                    .formatted(
+                            Sentences.duration(threshold.baseline.quantileMillis(0.95)),
+                            Sentences.duration(series.between(stated.fromAge(), stated.toAge())
+                                    .quantileMillis(0.95))));
         }
         if (isOver()) {
             text.append(". The latest ones are healthy");

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.report.diagnosis;
 
 import io.gossipdiscovery.internal.report.Sentences;
-
 import java.util.List;
 import java.util.Locale;
 
@@ -12,8 +11,7 @@ import java.util.Locale;
  * @param fromAge the seconds since the period ended
  * @param toAge the seconds since the period began
  */
-record BadCallRate(
-        long bad, long calls, double scaledBad, double scaledCalls, int fromAge, int toAge) {
+record BadCallRate(long bad, long calls, double scaledBad, double scaledCalls, int fromAge, int toAge) {
 
     /**
      * The log-likelihood ratio above which a difference is no longer put down to chance. Three

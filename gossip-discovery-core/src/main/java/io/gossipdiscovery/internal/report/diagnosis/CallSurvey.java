@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.report.diagnosis;
 
 import static io.gossipdiscovery.internal.report.Sentences.byName;
 import static io.gossipdiscovery.internal.report.Sentences.names;
-
 import static java.lang.String.CASE_INSENSITIVE_ORDER;
 
 import io.gossipdiscovery.catalog.Catalog;
@@ -32,7 +31,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.ServiceLane;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -72,14 +70,11 @@ public final class CallSurvey {
      * @param isRequired says which members are asked beyond the {@link MemberSample}
      * @param now when the members are asked
      */
-    public CallSurvey(
-            List<Member> all, Catalog catalog, Predicate<Member> isRequired, Instant now) {
+    public CallSurvey(List<Member> all, Catalog catalog, Predicate<Member> isRequired, Instant now) {
         this.now = now;
         this.catalog = catalog;
         sample = new MemberSample(all, catalog, isRequired.or(it -> it == all.get(0)), now);
-        sample.members().stream()
-                .filter(it -> !MemberSample.isReplying(it))
-                .forEach(it -> add(it, Gap.SILENT));
+        sample.members().stream().filter(it -> !MemberSample.isReplying(it)).forEach(it -> add(it, Gap.SILENT));
     }
 
     /** Returns the members to ask. The outcome for each must be passed to an {@code add} method. */
@@ -97,25 +92,19 @@ public final class CallSurvey {
     }
 
     public void add(Member member, CallReport report) {
-        String application =
-                MemberSample.serviceOf(member)
-                        .orElse(
-                                report.application().isEmpty()
-                                        ? member.name()
-                                        : report.application());
+        String application = MemberSample.serviceOf(member)
+                .orElse(report.application().isEmpty() ? member.name() : report.application());
         if (report.isTruncated()) {
             missing.add(new Missing(member.name(), application, Gap.TRUNCATED));
         }
-        Set<String> services =
-                offered.computeIfAbsent(application, any -> new TreeSet<>(CASE_INSENSITIVE_ORDER));
+        Set<String> services = offered.computeIfAbsent(application, any -> new TreeSet<>(CASE_INSENSITIVE_ORDER));
         services.add(application);
         member.instances().forEach(it -> services.add(it.service()));
         starts.merge(application, member.id().started(), (a, b) -> a.isBefore(b) ? a : b);
         double weight = sample.weightOf(member);
         report.services().forEach(it -> reports.add(new Called(member, application, it, weight)));
         if (!report.served().buckets().isEmpty()) {
-            reports.add(
-                    new Served(member, application, report.served(), report.failures(), weight));
+            reports.add(new Served(member, application, report.served(), report.failures(), weight));
         }
     }
 
@@ -124,29 +113,22 @@ public final class CallSurvey {
      * other ones.
      */
     public Diagnosis evaluate() {
-        List<ServiceCounts> shared =
-                ServiceCounts.of(reports.stream().filter(MemberCounts::isShared));
+        List<ServiceCounts> shared = ServiceCounts.of(reports.stream().filter(MemberCounts::isShared));
         Outages outages = new Outages(shared, offered);
-        List<ServiceCounts> ofLanes =
-                ServiceCounts.of(reports.stream().filter(it -> !it.isShared()));
-        List<Edge> edges =
-                Stream.concat(shared.stream(), ofLanes.stream())
-                        .flatMap(it -> it.callers().parts().stream())
-                        .map(it -> edge(it, outages.errorsOf(it.first().service())))
-                        .sorted(
-                                Comparator.comparing(Edge::caller, CASE_INSENSITIVE_ORDER)
-                                        .thenComparing(Edge::service, CASE_INSENSITIVE_ORDER))
-                        .toList();
-        List<ServiceMetrics> services =
-                Stream.concat(
-                                shared.stream(),
-                                ofLanes.stream()
-                                        .filter(it -> ServiceLane.parse(it.service()).isPresent()))
-                        .map(it -> metricsOf(it, outages))
-                        .sorted(
-                                Comparator.comparing(
-                                        ServiceMetrics::service, CASE_INSENSITIVE_ORDER))
-                        .toList();
+        List<ServiceCounts> ofLanes = ServiceCounts.of(reports.stream().filter(it -> !it.isShared()));
+        List<Edge> edges = Stream.concat(shared.stream(), ofLanes.stream())
+                .flatMap(it -> it.callers().parts().stream())
+                .map(it -> edge(it, outages.errorsOf(it.first().service())))
+                .sorted(Comparator.comparing(Edge::caller, CASE_INSENSITIVE_ORDER)
+                        .thenComparing(Edge::service, CASE_INSENSITIVE_ORDER))
+                .toList();
+        List<ServiceMetrics> services = Stream.concat(
+                        shared.stream(),
+                        ofLanes.stream()
+                                .filter(it -> ServiceLane.parse(it.service()).isPresent()))
+                .map(it -> metricsOf(it, outages))
+                .sorted(Comparator.comparing(ServiceMetrics::service, CASE_INSENSITIVE_ORDER))
+                .toList();
 
         List<Problem> problems = new ArrayList<>(outages.problems(now));
         for (ServiceCounts it : shared) {
@@ -190,18 +172,18 @@ public final class CallSurvey {
                 faults(it.callee()).forEach(avoided::add);
             }
         }
-        List<String> silent =
-                unanswered().filter(it -> it.status().isLive()).map(Member::name).toList();
-        return check.evaluate(
-                new CanaryCheck.Evidence(catalog, served, avoided, silent, crashes, now));
+        List<String> silent = unanswered()
+                .filter(it -> it.status().isLive())
+                .map(Member::name)
+                .toList();
+        return check.evaluate(new CanaryCheck.Evidence(catalog, served, avoided, silent, crashes, now));
     }
 
     /** A service with a problem shows the counts that the problem states, so that the two agree. */
     private ServiceMetrics metricsOf(ServiceCounts it, Outages outages) {
-        boolean showsCallers =
-                outages.worstOf(it.service())
-                        .map(ServiceAnomaly::isCountedByCallers)
-                        .orElseGet(() -> !it.hasOtherClients());
+        boolean showsCallers = outages.worstOf(it.service())
+                .map(ServiceAnomaly::isCountedByCallers)
+                .orElseGet(() -> !it.hasOtherClients());
         return ServiceMetrics.of(
                 showsCallers ? it.callers() : it.instances(),
                 it.instances(),
@@ -213,18 +195,19 @@ public final class CallSurvey {
         List<Called> all = group.members();
         Called first = all.get(0);
         // If other callers succeed, the failures of these say nothing about the instances.
-        List<Called> broken =
-                errors.filter(ServiceAnomaly::isOfCaller)
-                        .map(ServiceAnomaly::affected)
-                        .orElse(List.of());
+        List<Called> broken = errors.filter(ServiceAnomaly::isOfCaller)
+                .map(ServiceAnomaly::affected)
+                .orElse(List.of());
         return new Edge(
                 first.application(),
                 first.service(),
                 all.size(),
                 errors.filter(it -> it.callers().contains(first.application())).isPresent(),
                 Metrics.ofLastMinute(group, now),
-                now.minusMillis(
-                        all.stream().mapToLong(it -> it.callee().idleMillis()).min().orElseThrow()),
+                now.minusMillis(all.stream()
+                        .mapToLong(it -> it.callee().idleMillis())
+                        .min()
+                        .orElseThrow()),
                 all.stream()
                         .filter(it -> it.isShared() && !broken.contains(it))
                         .flatMap(it -> faults(it.callee()))
@@ -254,124 +237,109 @@ public final class CallSurvey {
      */
     private Optional<Problem> detour(String service, List<Called> all) {
         boolean isHealthy = Router.isHealthy(catalog.all(service));
-        List<Called> diverted =
-                all.stream()
-                        .filter(it -> !it.callee().detour().isEmpty())
-                        .filter(it -> !(isHealthy && it.callee().detour().equals(Callee.FALLBACK)))
-                        .toList();
+        List<Called> diverted = all.stream()
+                .filter(it -> !it.callee().detour().isEmpty())
+                .filter(it -> !(isHealthy && it.callee().detour().equals(Callee.FALLBACK)))
+                .toList();
         if (diverted.isEmpty()) {
             return Optional.empty();
         }
         String where = names(diverted.stream().map(it -> it.callee().detour()));
-        return Optional.of(
-                new Problem(
-                                where.equals(Callee.FALLBACK)
-                                        ? ProblemKind.FALLBACK
-                                        : ProblemKind.FAILOVER,
-                                service,
-                                false,
-                                "Callers avoid the instances of " + service + ".",
-                                "Calls from "
-                                        + names(diverted.stream().map(Called::application))
-                                        + " go to "
-                                        + where
-                                        + ".")
-                        .about(List.of(service), null));
+        return Optional.of(new Problem(
+                        where.equals(Callee.FALLBACK) ? ProblemKind.FALLBACK : ProblemKind.FAILOVER,
+                        service,
+                        false,
+                        "Callers avoid the instances of " + service + ".",
+                        "Calls from " + names(diverted.stream().map(Called::application)) + " go to " + where + ".")
+                .about(List.of(service), null));
     }
 
     /** Leaves out the instances that another problem has already named. */
     private Optional<Problem> avoided(String service, List<Edge> edges, List<String> named) {
         Predicate<FaultyInstance> isNews = it -> !named.contains(it.instance());
-        List<Edge> avoiding =
-                edges.stream()
-                        .filter(it -> it.service().equalsIgnoreCase(service))
-                        .filter(it -> it.faults().stream().anyMatch(isNews))
-                        .toList();
+        List<Edge> avoiding = edges.stream()
+                .filter(it -> it.service().equalsIgnoreCase(service))
+                .filter(it -> it.faults().stream().anyMatch(isNews))
+                .toList();
         if (avoiding.isEmpty()) {
             return Optional.empty();
         }
-        List<FaultyInstance> all =
-                avoiding.stream().flatMap(it -> it.faults().stream()).filter(isNews).toList();
+        List<FaultyInstance> all = avoiding.stream()
+                .flatMap(it -> it.faults().stream())
+                .filter(isNews)
+                .toList();
         FaultyInstance first = all.get(0);
         boolean isOne = all.stream().allMatch(it -> it.instance().equals(first.instance()));
-        String who =
-                names(avoiding.stream().map(Edge::caller))
-                        + (avoiding.size() == 1 ? " avoids " : " avoid ");
-        return Optional.of(
-                new Problem(
-                                ProblemKind.INSTANCES_AVOIDED,
-                                isOne ? first.instance() : service,
-                                false,
-                                who + names(all.stream().map(FaultyInstance::instance)) + ".",
-                                (isOne ? "" : "One example is " + first.instance() + ". ")
-                                        + Sentences.of(first.why())
-                                        + versionOf(first.instance(), service))
-                        .about(List.of(service), null));
+        String who = names(avoiding.stream().map(Edge::caller)) + (avoiding.size() == 1 ? " avoids " : " avoid ");
+        return Optional.of(new Problem(
+                        ProblemKind.INSTANCES_AVOIDED,
+                        isOne ? first.instance() : service,
+                        false,
+                        who + names(all.stream().map(FaultyInstance::instance)) + ".",
+                        (isOne ? "" : "One example is " + first.instance() + ". ")
+                                + Sentences.of(first.why())
+                                + versionOf(first.instance(), service))
+                .about(List.of(service), null));
     }
 
     /** Returns a sentence with the version of an instance, if its service runs several. */
     private String versionOf(String name, String service) {
-        List<Instance> all = catalog.all(service).stream().map(CatalogEntry::instance).toList();
+        List<Instance> all =
+                catalog.all(service).stream().map(CatalogEntry::instance).toList();
         boolean isRollout = all.stream().map(Instance::version).distinct().count() > 1;
         return all.stream()
-                .filter(it -> isRollout && it.name().equals(name) && !it.version().isEmpty())
+                .filter(it ->
+                        isRollout && it.name().equals(name) && !it.version().isEmpty())
                 .findAny()
                 .map(it -> " It runs version " + it.version() + ".")
                 .orElse("");
     }
 
     private static Optional<Problem> unreachableFallbacks(List<ServiceCounts> counts) {
-        List<Called> all =
-                counts.stream()
-                        .flatMap(it -> it.callers().members().stream())
-                        .filter(it -> it.callee().isFallbackUnreachable())
-                        .toList();
-        List<String> services = List.copyOf(byName(all.stream(), Called::service).keySet());
+        List<Called> all = counts.stream()
+                .flatMap(it -> it.callers().members().stream())
+                .filter(it -> it.callee().isFallbackUnreachable())
+                .toList();
+        List<String> services =
+                List.copyOf(byName(all.stream(), Called::service).keySet());
         if (services.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                new Problem(
-                                ProblemKind.FALLBACK_UNREACHABLE,
-                                services.get(0),
-                                false,
-                                "The fallback address of "
-                                        + names(services.stream())
-                                        + " accepts no connection.",
-                                "If gossip were switched off, calls from "
-                                        + names(all.stream().map(Called::application))
-                                        + " would fail. The log of the caller names the address.")
-                        .about(services, null));
+        return Optional.of(new Problem(
+                        ProblemKind.FALLBACK_UNREACHABLE,
+                        services.get(0),
+                        false,
+                        "The fallback address of " + names(services.stream()) + " accepts no connection.",
+                        "If gossip were switched off, calls from "
+                                + names(all.stream().map(Called::application))
+                                + " would fail. The log of the caller names the address.")
+                .about(services, null));
     }
 
     /** Returns the members of the sample that have given no valid answer. Lanes do not count. */
     private Stream<Member> unanswered() {
-        Set<String> absent =
-                missing.stream()
-                        .filter(it -> it.gap() != Gap.TRUNCATED)
-                        .map(Missing::member)
-                        .collect(Collectors.toSet());
-        return sample.members().stream()
-                .filter(it -> it.lane().isEmpty() && absent.contains(it.name()));
+        Set<String> absent = missing.stream()
+                .filter(it -> it.gap() != Gap.TRUNCATED)
+                .map(Missing::member)
+                .collect(Collectors.toSet());
+        return sample.members().stream().filter(it -> it.lane().isEmpty() && absent.contains(it.name()));
     }
 
     /** Returns a problem if no member of some application has answered. */
     private Optional<Problem> unknownCalls() {
-        List<String> silent =
-                unanswered()
-                        .map(MemberSample::applicationOf)
-                        .filter(it -> !starts.containsKey(it))
-                        .distinct()
-                        .toList();
+        List<String> silent = unanswered()
+                .map(MemberSample::applicationOf)
+                .filter(it -> !starts.containsKey(it))
+                .distinct()
+                .toList();
         if (silent.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                new Problem(
-                        ProblemKind.CALLS_UNKNOWN,
-                        silent.get(0),
-                        false,
-                        "The calls of " + names(silent.stream()) + " are unknown.",
-                        "No member has reported them."));
+        return Optional.of(new Problem(
+                ProblemKind.CALLS_UNKNOWN,
+                silent.get(0),
+                false,
+                "The calls of " + names(silent.stream()) + " are unknown.",
+                "No member has reported them."));
     }
 }

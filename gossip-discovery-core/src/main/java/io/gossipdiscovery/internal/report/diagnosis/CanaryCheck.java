@@ -17,7 +17,6 @@ import io.gossipdiscovery.internal.report.metrics.MemberGroup;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -57,12 +56,11 @@ public record CanaryCheck(String service, String version, int minRequests) {
      * @param others the same for the sampled instances of all other versions
      */
     public record Result(boolean passed, String message, Metrics canary, Metrics others) {
-        public static final Result NOT_ASKED =
-                new Result(
-                        false,
-                        "The node could not ask the members. To ask another node, use --seed.",
-                        Metrics.NONE,
-                        Metrics.NONE);
+        public static final Result NOT_ASKED = new Result(
+                false,
+                "The node could not ask the members. To ask another node, use --seed.",
+                Metrics.NONE,
+                Metrics.NONE);
     }
 
     /**
@@ -105,39 +103,28 @@ public record CanaryCheck(String service, String version, int minRequests) {
     Result evaluate(Evidence found) {
         Catalog catalog = found.catalog;
         List<Served> served = found.served;
-        List<CatalogEntry> all =
-                catalog.all(service).stream()
-                        .filter(it -> it.site().isEmpty() && !it.isDraining())
-                        .toList();
-        List<CatalogEntry> canaries =
-                all.stream().filter(it -> it.instance().version().equals(version)).toList();
-        List<CatalogEntry> rest = all.stream().filter(it -> !canaries.contains(it)).toList();
+        List<CatalogEntry> all = catalog.all(service).stream()
+                .filter(it -> it.site().isEmpty() && !it.isDraining())
+                .toList();
+        List<CatalogEntry> canaries = all.stream()
+                .filter(it -> it.instance().version().equals(version))
+                .toList();
+        List<CatalogEntry> rest =
+                all.stream().filter(it -> !canaries.contains(it)).toList();
         MemberGroup<Served> canary = servedBy(canaries, served);
         CallSeries others = servedBy(rest, served).series();
 
         long needed = neededRequests(others.between(0, CallSeries.MINUTE));
-        Period ours =
-                Period.of(
-                        canary.series(),
-                        CallSeries.MINUTE,
-                        it -> it.calls() - it.errors() >= needed);
-        Period theirs =
-                Period.of(
-                        others, Math.max(ours.age, CallSeries.MINUTE), it -> it.calls() >= needed);
-        Optional<String> objection =
-                crash(found)
-                        .or(() -> missingVersion(canaries, rest, catalog))
-                        .or(() -> regression(ours, theirs.counts, canary))
-                        .or(() -> silence(found.silent))
-                        .or(
-                                () ->
-                                        canaries.stream()
-                                                .flatMap(
-                                                        it ->
-                                                                unproven(it, served, found.avoided)
-                                                                        .stream())
-                                                .findFirst())
-                        .or(() -> tooFewRequests(ours, theirs.counts, needed));
+        Period ours = Period.of(canary.series(), CallSeries.MINUTE, it -> it.calls() - it.errors() >= needed);
+        Period theirs = Period.of(others, Math.max(ours.age, CallSeries.MINUTE), it -> it.calls() >= needed);
+        Optional<String> objection = crash(found)
+                .or(() -> missingVersion(canaries, rest, catalog))
+                .or(() -> regression(ours, theirs.counts, canary))
+                .or(() -> silence(found.silent))
+                .or(() -> canaries.stream()
+                        .flatMap(it -> unproven(it, served, found.avoided).stream())
+                        .findFirst())
+                .or(() -> tooFewRequests(ours, theirs.counts, needed));
         return new Result(
                 objection.isEmpty(),
                 objection.orElse(name() + " does no worse than the other versions."),
@@ -150,11 +137,10 @@ public record CanaryCheck(String service, String version, int minRequests) {
     }
 
     private static MemberGroup<Served> servedBy(List<CatalogEntry> entries, List<Served> served) {
-        Set<NodeId> nodes =
-                entries.stream()
-                        .filter(it -> !it.isExternal())
-                        .map(CatalogEntry::node)
-                        .collect(Collectors.toSet());
+        Set<NodeId> nodes = entries.stream()
+                .filter(it -> !it.isExternal())
+                .map(CatalogEntry::node)
+                .collect(Collectors.toSet());
         return MemberGroup.of(
                 served.stream().filter(it -> nodes.contains(it.member().id())).toList());
     }
@@ -170,47 +156,32 @@ public record CanaryCheck(String service, String version, int minRequests) {
 
     private Optional<String> crash(Evidence found) {
         return found.crashes.stream()
-                .filter(
-                        it ->
-                                isCanary(it.instance())
-                                        && it.at().plus(CRASH_MEMORY).isAfter(found.now))
+                .filter(it ->
+                        isCanary(it.instance()) && it.at().plus(CRASH_MEMORY).isAfter(found.now))
                 .findAny()
-                .map(
-                        it ->
-                                it.instance().name()
-                                        + " has crashed or stopped replying in the last five minutes. Look at its log.");
+                .map(it -> it.instance().name()
+                        + " has crashed or stopped replying in the last five minutes. Look at its log.");
     }
 
     private static Optional<String> silence(List<String> silent) {
         return silent.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "No answer has come from "
-                                + names(silent.stream())
-                                + ". To check the gossip ports, run: gossip reach");
+                : Optional.of("No answer has come from "
+                        + names(silent.stream())
+                        + ". To check the gossip ports, run: gossip reach");
     }
 
-    private Optional<String> missingVersion(
-            List<CatalogEntry> canaries, List<CatalogEntry> rest, Catalog catalog) {
+    private Optional<String> missingVersion(List<CatalogEntry> canaries, List<CatalogEntry> rest, Catalog catalog) {
         if (canaries.isEmpty() && rest.isEmpty()) {
-            return Optional.of(
-                    service
-                            + " has no instance."
-                            + Sentences.suggestion(service, catalog.services()));
+            return Optional.of(service + " has no instance." + Sentences.suggestion(service, catalog.services()));
         }
         if (canaries.isEmpty()) {
             return Optional.of(
                     "No instance of %s is running, only of %s. Has it started, and is its spring.application.version set?"
                             .formatted(
                                     name(),
-                                    names(
-                                            rest.stream()
-                                                    .map(
-                                                            it ->
-                                                                    "'"
-                                                                            + it.instance()
-                                                                                    .version()
-                                                                            + "'"))));
+                                    names(rest.stream()
+                                            .map(it -> "'" + it.instance().version() + "'"))));
         }
         return rest.isEmpty()
                 ? Optional.of(
@@ -220,25 +191,18 @@ public record CanaryCheck(String service, String version, int minRequests) {
                 : Optional.empty();
     }
 
-    private Optional<String> regression(
-            Period period, CallCounts theirs, MemberGroup<Served> canary) {
+    private Optional<String> regression(Period period, CallCounts theirs, MemberGroup<Served> canary) {
         CallCounts ours = period.counts;
         ToDoubleFunction<ToLongFunction<CallCounts>> excess =
-                count ->
-                        rate(count.applyAsLong(ours), ours.calls())
-                                - rate(count.applyAsLong(theirs), theirs.calls());
+                count -> rate(count.applyAsLong(ours), ours.calls()) - rate(count.applyAsLong(theirs), theirs.calls());
         if (theirs.calls() == 0) {
             return Optional.empty();
         }
         if (excess.applyAsDouble(CallCounts::errors) > ERROR_MARGIN) {
-            return worse(
-                    "a higher error rate",
-                    FailureSummary.of(canary.members(), it -> it >= 500, period.age));
+            return worse("a higher error rate", FailureSummary.of(canary.members(), it -> it >= 500, period.age));
         }
         if (excess.applyAsDouble(CallCounts::clientErrors) > MARGIN) {
-            return worse(
-                    "more client errors",
-                    FailureSummary.of(canary.members(), it -> it < 500, period.age));
+            return worse("more client errors", FailureSummary.of(canary.members(), it -> it < 500, period.age));
         }
         if (excess.applyAsDouble(CallCounts::redirects) > MARGIN) {
             return worse("more redirects", "");
@@ -247,8 +211,7 @@ public record CanaryCheck(String service, String version, int minRequests) {
     }
 
     private Optional<String> worse(String what, String detail) {
-        return Optional.of(
-                (name() + " has " + what + " than the other versions. " + detail).strip());
+        return Optional.of((name() + " has " + what + " than the other versions. " + detail).strip());
     }
 
     /**
@@ -257,16 +220,12 @@ public record CanaryCheck(String service, String version, int minRequests) {
      */
     private static boolean isSlower(CallCounts ours, CallCounts theirs) {
         return IntStream.range(CallCounts.QUARTER_SECOND_BIN, CallCounts.BINS)
-                .anyMatch(
-                        bin ->
-                                rate(ours.slowerThan(bin), ours.timed())
-                                        > rate(theirs.slowerThan(bin - 1), theirs.timed())
-                                                + MARGIN);
+                .anyMatch(bin -> rate(ours.slowerThan(bin), ours.timed())
+                        > rate(theirs.slowerThan(bin - 1), theirs.timed()) + MARGIN);
     }
 
     /** The sum of the version can hide an instance that gets no calls. */
-    private static Optional<String> unproven(
-            CatalogEntry entry, List<Served> served, List<FaultyInstance> avoided) {
+    private static Optional<String> unproven(CatalogEntry entry, List<Served> served, List<FaultyInstance> avoided) {
         String name = entry.instance().name();
         CallSeries series = servedBy(List.of(entry), served).series();
         CallCounts recent = series.between(0, CallSeries.MINUTE);
@@ -282,19 +241,12 @@ public record CanaryCheck(String service, String version, int minRequests) {
             return Optional.of(name + " fails most of its requests.");
         }
         return avoided.stream()
-                .filter(
-                        it ->
-                                it.instance().equals(name)
-                                        && it.fault() != InstanceFault.SLOW_OUTLIER)
+                .filter(it -> it.instance().equals(name) && it.fault() != InstanceFault.SLOW_OUTLIER)
                 .findFirst()
                 .map(it -> "A caller avoids " + name + ": " + it.why() + ".")
-                .or(
-                        () ->
-                                series.between(CallSeries.MINUTE, CallSeries.SECONDS).calls() > 0
-                                        ? Optional.empty()
-                                        : Optional.of(
-                                                name
-                                                        + " has served requests for less than a minute."));
+                .or(() -> series.between(CallSeries.MINUTE, CallSeries.SECONDS).calls() > 0
+                        ? Optional.empty()
+                        : Optional.of(name + " has served requests for less than a minute."));
     }
 
     private Optional<String> tooFewRequests(Period ours, CallCounts theirs, long needed) {
@@ -305,9 +257,7 @@ public record CanaryCheck(String service, String version, int minRequests) {
                 : Optional.of(
                         "%s served %d of the %d requests that a comparison needs. Send more traffic, or wait longer."
                                 .formatted(
-                                        fewest == successes
-                                                ? name() + " has"
-                                                : "The other versions have",
+                                        fewest == successes ? name() + " has" : "The other versions have",
                                         fewest,
                                         needed));
     }

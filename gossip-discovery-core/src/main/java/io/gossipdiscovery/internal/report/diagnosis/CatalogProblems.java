@@ -11,7 +11,6 @@ import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.SiteLink;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -27,17 +26,15 @@ import java.util.Set;
  */
 public final class CatalogProblems {
 
-    private static final Map<ProblemKind, String> TRANSPORT_ADVICE =
-            Map.of(
-                    ProblemKind.UDP_BLOCKED,
-                    "Changes spread slowly, and events do not arrive. Open the gossip port for UDP as well as TCP.",
-                    ProblemKind.TCP_BLOCKED,
-                    "Large events and metadata do not arrive. Check firewalls, proxies and the MTU.");
+    private static final Map<ProblemKind, String> TRANSPORT_ADVICE = Map.of(
+            ProblemKind.UDP_BLOCKED,
+            "Changes spread slowly, and events do not arrive. Open the gossip port for UDP as well as TCP.",
+            ProblemKind.TCP_BLOCKED,
+            "Large events and metadata do not arrive. Check firewalls, proxies and the MTU.");
 
-    static final Comparator<Problem> WORST_FIRST =
-            Comparator.comparing((Problem it) -> !it.affectsCalls())
-                    .thenComparing(Problem::kind)
-                    .thenComparing(Problem::subject);
+    static final Comparator<Problem> WORST_FIRST = Comparator.comparing((Problem it) -> !it.affectsCalls())
+            .thenComparing(Problem::kind)
+            .thenComparing(Problem::subject);
 
     private static final Router ROUTER = Router.create().inBackground();
 
@@ -47,10 +44,13 @@ public final class CatalogProblems {
      * Returns the problems outside lanes, the most severe first, however briefly they have lasted.
      */
     public static List<Problem> of(Catalog catalog, List<Member> members) {
-        List<String> lastResorts =
-                catalog.services().stream().filter(it -> hasOnlyLastResorts(catalog, it)).toList();
+        List<String> lastResorts = catalog.services().stream()
+                .filter(it -> hasOnlyLastResorts(catalog, it))
+                .toList();
         List<Member> shared = members.stream().filter(it -> it.lane().isEmpty()).toList();
-        return of(catalog, shared, lastResorts, Set.of()).stream().sorted(WORST_FIRST).toList();
+        return of(catalog, shared, lastResorts, Set.of()).stream()
+                .sorted(WORST_FIRST)
+                .toList();
     }
 
     /**
@@ -60,10 +60,7 @@ public final class CatalogProblems {
      * @param active the services that the application has called recently
      */
     static List<Problem> of(
-            Catalog catalog,
-            Collection<Member> members,
-            Collection<String> lastResorts,
-            Set<String> active) {
+            Catalog catalog, Collection<Member> members, Collection<String> lastResorts, Set<String> active) {
         List<Problem> found = new ArrayList<>();
         lastResorts.forEach(it -> found.add(lastResort(it, active.contains(it))));
         for (Site site : catalog.sites()) {
@@ -93,10 +90,8 @@ public final class CatalogProblems {
         return !called.isEmpty()
                 && called.stream().allMatch(it -> it.state().mayHaveStopped())
                 && called.stream()
-                        .anyMatch(
-                                it ->
-                                        it.site().isEmpty()
-                                                || ServiceName.parse(service).site().isEmpty());
+                        .anyMatch(it -> it.site().isEmpty()
+                                || ServiceName.parse(service).site().isEmpty());
     }
 
     private static Problem lastResort(String service, boolean isCalled) {
@@ -114,25 +109,22 @@ public final class CatalogProblems {
      * site.
      */
     private static Optional<Problem> impaired(Site site, Catalog catalog, Set<String> active) {
-        boolean isLinked =
-                site.state() == SiteLink.State.LINKED || site.state() == SiteLink.State.EXPORT_ONLY;
+        boolean isLinked = site.state() == SiteLink.State.LINKED || site.state() == SiteLink.State.EXPORT_ONLY;
         if (isLinked && site.problems().isEmpty()) {
             return Optional.empty();
         }
-        boolean isCalled =
-                active.stream()
-                        .flatMap(service -> catalog.select(service).entries().stream())
-                        .anyMatch(it -> it.site().equals(Optional.of(site.name())));
+        boolean isCalled = active.stream()
+                .flatMap(service -> catalog.select(service).entries().stream())
+                .anyMatch(it -> it.site().equals(Optional.of(site.name())));
         String state = isLinked ? "not fully usable" : site.state().name().toLowerCase(Locale.ROOT);
-        return Optional.of(
-                new Problem(
-                        ProblemKind.SITE_IMPAIRED,
-                        site.name(),
-                        isCalled,
-                        "Site " + site.name() + " is " + state + ".",
-                        site.problems().isEmpty()
-                                ? "No link node has had an answer from it."
-                                : "Reason: " + String.join("; ", site.problems()) + "."));
+        return Optional.of(new Problem(
+                ProblemKind.SITE_IMPAIRED,
+                site.name(),
+                isCalled,
+                "Site " + site.name() + " is " + state + ".",
+                site.problems().isEmpty()
+                        ? "No link node has had an answer from it."
+                        : "Reason: " + String.join("; ", site.problems()) + "."));
     }
 
     private static Problem announced(Member member, NodeProblem problem) {
@@ -142,12 +134,10 @@ public final class CatalogProblems {
             // The member that reports this may be healthy. Its text names the affected node.
             return new Problem(problem.kind(), subject, false, problem.detail(), advice);
         }
-        String summary =
-                switch (problem.kind()) {
-                    case BRIDGE_OPEN -> "The bridge %s is open to everybody.";
-                    default -> "The node %s has a problem.";
-                };
-        return new Problem(
-                problem.kind(), subject, false, summary.formatted(member.name()), problem.detail());
+        String summary = switch (problem.kind()) {
+            case BRIDGE_OPEN -> "The bridge %s is open to everybody.";
+            default -> "The node %s has a problem.";
+        };
+        return new Problem(problem.kind(), subject, false, summary.formatted(member.name()), problem.detail());
     }
 }

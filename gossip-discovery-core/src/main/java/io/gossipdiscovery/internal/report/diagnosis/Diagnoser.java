@@ -29,9 +29,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.ProblemKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,6 +42,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Says what is wrong in a cluster, since when, whom it affects, and on what evidence. The cluster
@@ -71,8 +69,7 @@ public final class Diagnoser {
      */
     private static final int CRASH_LOOP = 3;
 
-    private static final Set<InstanceState> PLANNED =
-            Set.of(InstanceState.STARTING, InstanceState.OUT_OF_SERVICE);
+    private static final Set<InstanceState> PLANNED = Set.of(InstanceState.STARTING, InstanceState.OUT_OF_SERVICE);
 
     private final List<Member> members;
     private final Catalog catalog;
@@ -86,16 +83,16 @@ public final class Diagnoser {
      *
      * @param what the end of a sentence about it
      */
-    private record Loss(Instance instance, String what, @Nullable Instant since) {}
+    private record Loss(
+            Instance instance, String what, @Nullable Instant since) {}
 
     private Diagnoser(List<Member> members, Catalog catalog, Observations seen) {
         this.members = members;
         this.catalog = catalog;
         this.seen = seen;
-        terminated =
-                byName(
-                        seen.terminated().stream().filter(it -> it.instance().site().isEmpty()),
-                        it -> it.instance().service());
+        terminated = byName(
+                seen.terminated().stream().filter(it -> it.instance().site().isEmpty()),
+                it -> it.instance().service());
         services.addAll(catalog.services());
         services.addAll(terminated.keySet());
     }
@@ -118,49 +115,36 @@ public final class Diagnoser {
         Diagnoser diagnoser = new Diagnoser(members, catalog, seen);
         List<Problem> all = new ArrayList<>();
         diagnoser.thisNode(failure, isUnreached).ifPresent(all::add);
-        all.addAll(
-                diagnoser.withCalls(
-                        surveyed == null ? List.of(diagnoser.notAsked()) : surveyed.problems()));
+        all.addAll(diagnoser.withCalls(surveyed == null ? List.of(diagnoser.notAsked()) : surveyed.problems()));
         diagnoser.disagreement().ifPresent(all::add);
         // The problems that affect calls keep their order, and so do the milder ones about calls.
-        all.sort(
-                Comparator.comparingInt(
-                        it ->
-                                it.affectsCalls()
-                                        ? -2
-                                        : it.kind().isAboutCalls() ? -1 : it.kind().ordinal()));
+        all.sort(Comparator.comparingInt(it -> it.affectsCalls()
+                ? -2
+                : it.kind().isAboutCalls() ? -1 : it.kind().ordinal()));
         return new Diagnosis(all, surveyed == null ? null : surveyed.callGraph());
     }
 
     private Optional<Problem> thisNode(@Nullable String failure, boolean isUnreached) {
         if (failure != null) {
-            return Optional.of(
-                    ofThisNode(NODE_IMPAIRED, failure + ".", "It shows what it knew before."));
+            return Optional.of(ofThisNode(NODE_IMPAIRED, failure + ".", "It shows what it knew before."));
         }
         // A few failed probes of one frozen member isolate a node of a small cluster for a moment.
         Instant isolated = seen.isolatedSince();
         if (isolated != null && isolated.plus(LONG_SILENCE).isBefore(seen.now())) {
-            return Optional.of(
-                    ofThisNode(
-                                    NODE_IMPAIRED,
-                                    "This node gets no reply from any member.",
-                                    "It shows what it knew before.")
-                            .about(List.of(), isolated));
+            return Optional.of(ofThisNode(
+                            NODE_IMPAIRED, "This node gets no reply from any member.", "It shows what it knew before.")
+                    .about(List.of(), isolated));
         }
         return isUnreached
-                ? Optional.of(
-                        ofThisNode(
-                                NODE_IMPAIRED,
-                                "Other members cannot reach this node at " + self() + ".",
-                                "They will consider it dead. Check its firewall and its advertised address."))
+                ? Optional.of(ofThisNode(
+                        NODE_IMPAIRED,
+                        "Other members cannot reach this node at " + self() + ".",
+                        "They will consider it dead. Check its firewall and its advertised address."))
                 : Optional.empty();
     }
 
     private Problem notAsked() {
-        return ofThisNode(
-                CALLS_UNKNOWN,
-                "The calls of the cluster are unknown.",
-                "This node could not ask for them.");
+        return ofThisNode(CALLS_UNKNOWN, "The calls of the cluster are unknown.", "This node could not ask for them.");
     }
 
     private Problem ofThisNode(ProblemKind kind, String summary, String detail) {
@@ -177,9 +161,7 @@ public final class Diagnoser {
         List<Problem> others = new ArrayList<>();
         for (Problem it : CatalogProblems.of(catalog, members)) {
             if (it.kind() == LAST_RESORT) {
-                unavailable.put(
-                        it.subject(),
-                        it.about(List.of(it.subject()), unhealthySince(it.subject())));
+                unavailable.put(it.subject(), it.about(List.of(it.subject()), unhealthySince(it.subject())));
             } else {
                 others.add(it);
             }
@@ -190,17 +172,16 @@ public final class Diagnoser {
             unavailable(service).ifPresent(it -> unavailable.put(service, it));
         }
         zones(losses).forEach(others::add);
-        losses.forEach(
-                (service, lost) -> {
-                    crashLoop(service).ifPresent(others::add);
-                    if (!lost.isEmpty() && !unavailable.containsKey(service)) {
-                        others.add(lost(service, lost));
-                    }
-                });
+        losses.forEach((service, lost) -> {
+            crashLoop(service).ifPresent(others::add);
+            if (!lost.isEmpty() && !unavailable.containsKey(service)) {
+                others.add(lost(service, lost));
+            }
+        });
         List<Problem> all = new ArrayList<>();
         for (Problem it : ofCalls) {
-            boolean isAboutService =
-                    it.services().size() == 1 && it.subject().equals(it.services().get(0));
+            boolean isAboutService = it.services().size() == 1
+                    && it.subject().equals(it.services().get(0));
             Problem cause = isAboutService ? unavailable.remove(it.subject()) : null;
             if (cause != null) {
                 all.add(merge(cause, it));
@@ -244,9 +225,7 @@ public final class Diagnoser {
         List<String> known = new ArrayList<>(services);
         catalog.sites().forEach(site -> known.addAll(site.services()));
         return it.withDetail(
-                it.detail()
-                        + " Gossip knows no service of this name."
-                        + Sentences.suggestion(it.subject(), known));
+                it.detail() + " Gossip knows no service of this name." + Sentences.suggestion(it.subject(), known));
     }
 
     /**
@@ -261,21 +240,13 @@ public final class Diagnoser {
         Instant from = since.minus(STARTUP);
         Instant to = since.plusSeconds(CallSeries.STEP_SECONDS);
         return catalog.all(problem.subject()).stream()
-                .filter(
-                        it ->
-                                !it.isExternal()
-                                        && it.node().started().isAfter(from)
-                                        && it.node().started().isBefore(to))
+                .filter(it -> !it.isExternal()
+                        && it.node().started().isAfter(from)
+                        && it.node().started().isBefore(to))
                 .filter(it -> replacesAnother(it, from))
                 .max(Comparator.comparing(it -> it.node().started()))
                 .map(it -> (problem.subject() + " " + it.instance().version()).strip())
-                .map(
-                        it ->
-                                problem.withDetail(
-                                        problem.detail()
-                                                + " At about that time, "
-                                                + it
-                                                + " was rolled out."))
+                .map(it -> problem.withDetail(problem.detail() + " At about that time, " + it + " was rolled out."))
                 .orElse(problem);
     }
 
@@ -287,18 +258,11 @@ public final class Diagnoser {
         Instance instance = entry.instance();
         Instant started = entry.node().started();
         return catalog.all(instance.service()).stream()
-                        .anyMatch(
-                                it ->
-                                        it.node().started().isBefore(started)
-                                                && !it.instance()
-                                                        .version()
-                                                        .equals(instance.version()))
+                        .anyMatch(it -> it.node().started().isBefore(started)
+                                && !it.instance().version().equals(instance.version()))
                 || terminated.getOrDefault(instance.service(), List.of()).stream()
-                        .anyMatch(
-                                it ->
-                                        it.node().started().isBefore(started)
-                                                && it.at().isAfter(since)
-                                                && !it.isCrash());
+                        .anyMatch(it ->
+                                it.node().started().isBefore(started) && it.at().isAfter(since) && !it.isCrash());
     }
 
     private @Nullable Instant unhealthySince(String service) {
@@ -316,21 +280,13 @@ public final class Diagnoser {
         if (selection.failover().isPresent()) {
             String sites = names(selection.failover().get().shares().keySet().stream());
             boolean isRisky = selection.isLastResort();
-            String detail =
-                    "It has no healthy instance here."
-                            + (isRisky ? " Those in " + sites + " are only a last resort." : "");
-            problem =
-                    new Problem(
-                            FAILOVER,
-                            service,
-                            isRisky,
-                            service + " fails over to " + sites + ".",
-                            detail);
+            String detail = "It has no healthy instance here."
+                    + (isRisky ? " Those in " + sites + " are only a last resort." : "");
+            problem = new Problem(FAILOVER, service, isRisky, service + " fails over to " + sites + ".", detail);
         } else if (selection.entries().isEmpty()) {
             problem = noInstance(service, entries);
         }
-        return Optional.ofNullable(problem)
-                .map(it -> it.about(List.of(service), unhealthySince(service)));
+        return Optional.ofNullable(problem).map(it -> it.about(List.of(service), unhealthySince(service)));
     }
 
     /** A planned stop or start is no alarm in itself. It becomes one if calls fail. */
@@ -339,32 +295,17 @@ public final class Diagnoser {
             List<TerminatedInstance> ended = terminated.getOrDefault(service, List.of());
             String summary = service + " has no instance.";
             if (ended.isEmpty()) {
-                return new Problem(
-                        NO_INSTANCE,
-                        service,
-                        false,
-                        summary,
-                        "Those in other sites cannot be called.");
+                return new Problem(NO_INSTANCE, service, false, summary, "Those in other sites cannot be called.");
             }
             TerminatedInstance last = ended.get(ended.size() - 1);
-            boolean isAlarm =
-                    (last.isCrash() || last.cause() == Cause.UNKNOWN) && isRecent(last.at());
+            boolean isAlarm = (last.isCrash() || last.cause() == Cause.UNKNOWN) && isRecent(last.at());
             String detail = "The last one, " + last.instance().name() + ", " + fate(last) + ".";
             return new Problem(NO_INSTANCE, service, isAlarm, summary, detail);
         }
-        boolean isPlanned =
-                entries.stream().allMatch(it -> PLANNED.contains(it.state()) || it.isDraining());
+        boolean isPlanned = entries.stream().allMatch(it -> PLANNED.contains(it.state()) || it.isDraining());
         String states = names(entries.stream().map(Diagnoser::stateOf));
-        String who =
-                entries.size() == 1
-                        ? "Its instance is "
-                        : "Its " + entries.size() + " instances are ";
-        return new Problem(
-                NO_INSTANCE,
-                service,
-                !isPlanned,
-                service + " has no healthy instance.",
-                who + states + ".");
+        String who = entries.size() == 1 ? "Its instance is " : "Its " + entries.size() + " instances are ";
+        return new Problem(NO_INSTANCE, service, !isPlanned, service + " has no healthy instance.", who + states + ".");
     }
 
     private static String stateOf(CatalogEntry entry) {
@@ -378,10 +319,7 @@ public final class Diagnoser {
             case DEREGISTERED -> "was deregistered";
             case UNKNOWN -> "has gone";
             case REPLACED -> "has crashed";
-            case DIED ->
-                    it.evidence() == FailureEvidence.CONNECTION_REFUSED
-                            ? "has crashed"
-                            : "does not reply";
+            case DIED -> it.evidence() == FailureEvidence.CONNECTION_REFUSED ? "has crashed" : "does not reply";
         };
     }
 
@@ -397,11 +335,10 @@ public final class Diagnoser {
             // The history of a registrar says nothing about the instances of other processes.
             Instant since = it.isExternal() ? null : status.since();
             if (it.state() == InstanceState.DOWN && it.site().isEmpty()) {
-                lost.add(
-                        new Loss(
-                                it.instance(),
-                                "is unhealthy",
-                                status.instances().get(it.instance().key())));
+                lost.add(new Loss(
+                        it.instance(),
+                        "is unhealthy",
+                        status.instances().get(it.instance().key())));
             } else if (it.state().mayHaveStopped()
                     && !it.isExternal()
                     && (!it.isRegistered()
@@ -409,8 +346,7 @@ public final class Diagnoser {
                 lost.add(new Loss(it.instance(), "does not reply to gossip", since));
             }
         }
-        unreplacedCrashes(service)
-                .forEach(it -> lost.add(new Loss(it.instance(), fate(it), it.at())));
+        unreplacedCrashes(service).forEach(it -> lost.add(new Loss(it.instance(), fate(it), it.at())));
         return lost;
     }
 
@@ -420,23 +356,18 @@ public final class Diagnoser {
      */
     private List<TerminatedInstance> unreplacedCrashes(String service) {
         List<CatalogEntry> entries = catalog.all(service);
-        List<TerminatedInstance> dead =
-                TerminatedInstance.dead(terminated.getOrDefault(service, List.of()), entries);
-        List<TerminatedInstance> crashes =
-                new ArrayList<>(dead.stream().filter(TerminatedInstance::isCrash).toList());
+        List<TerminatedInstance> dead = TerminatedInstance.dead(terminated.getOrDefault(service, List.of()), entries);
+        List<TerminatedInstance> crashes = new ArrayList<>(
+                dead.stream().filter(TerminatedInstance::isCrash).toList());
         Stream.concat(
-                        entries.stream()
-                                .filter(it -> isHealthy(List.of(it)))
-                                .map(CatalogEntry::node),
+                        entries.stream().filter(it -> isHealthy(List.of(it))).map(CatalogEntry::node),
                         dead.stream().map(TerminatedInstance::node))
                 .map(NodeId::started)
                 .sorted()
-                .forEach(
-                        start ->
-                                crashes.stream()
-                                        .filter(it -> it.at().isBefore(start))
-                                        .reduce((earlier, later) -> later)
-                                        .ifPresent(crashes::remove));
+                .forEach(start -> crashes.stream()
+                        .filter(it -> it.at().isBefore(start))
+                        .reduce((earlier, later) -> later)
+                        .ifPresent(crashes::remove));
         return crashes.stream().filter(it -> isRecent(it.at())).toList();
     }
 
@@ -448,14 +379,11 @@ public final class Diagnoser {
         List<Instant> times = new ArrayList<>();
         TerminatedInstance last = null;
         for (TerminatedInstance it : seen.crashes()) {
-            boolean isSuccessor =
-                    last == null
-                            || it.node().started().isAfter(last.at())
-                            || it.node().address().equals(last.node().address())
-                                    && !it.node().equals(last.node());
-            if (it.instance().service().equalsIgnoreCase(service)
-                    && isRecent(it.at())
-                    && isSuccessor) {
+            boolean isSuccessor = last == null
+                    || it.node().started().isAfter(last.at())
+                    || it.node().address().equals(last.node().address())
+                            && !it.node().equals(last.node());
+            if (it.instance().service().equalsIgnoreCase(service) && isRecent(it.at()) && isSuccessor) {
                 times.add(it.at());
                 last = it;
             }
@@ -464,11 +392,9 @@ public final class Diagnoser {
             return Optional.empty();
         }
         String detail =
-                "It has crashed %d times in a row in the last %d minutes."
-                        .formatted(times.size(), RECENT.toMinutes());
-        return Optional.of(
-                new Problem(INSTANCES_LOST, service, false, service + " keeps crashing.", detail)
-                        .about(List.of(service), times.get(0)));
+                "It has crashed %d times in a row in the last %d minutes.".formatted(times.size(), RECENT.toMinutes());
+        return Optional.of(new Problem(INSTANCES_LOST, service, false, service + " keeps crashing.", detail)
+                .about(List.of(service), times.get(0)));
     }
 
     private Problem lost(String service, List<Loss> lost) {
@@ -476,15 +402,14 @@ public final class Diagnoser {
         String name = latest.instance.name();
         String fact = name + " " + latest.what + ".";
         boolean isSevere = isSevere(lost, catalog.all(service));
-        Problem problem =
-                lost.size() == 1
-                        ? new Problem(INSTANCES_LOST, name, isSevere, fact, whereCallsGo(service))
-                        : new Problem(
-                                INSTANCES_LOST,
-                                service,
-                                isSevere,
-                                service + " has lost " + lost.size() + " instances.",
-                                "For example, " + fact + " " + whereCallsGo(service));
+        Problem problem = lost.size() == 1
+                ? new Problem(INSTANCES_LOST, name, isSevere, fact, whereCallsGo(service))
+                : new Problem(
+                        INSTANCES_LOST,
+                        service,
+                        isSevere,
+                        service + " has lost " + lost.size() + " instances.",
+                        "For example, " + fact + " " + whereCallsGo(service));
         return problem.about(List.of(service), earliest(lost));
     }
 
@@ -513,10 +438,12 @@ public final class Diagnoser {
     /** Returns whether half of some instances, and at least two, are lost and not yet replaced. */
     private static boolean isSevere(List<Loss> lost, List<CatalogEntry> entries) {
         Instant since = Objects.requireNonNullElse(earliest(lost), Instant.MAX);
-        List<CatalogEntry> healthy = entries.stream().filter(it -> isHealthy(List.of(it))).toList();
-        long missing =
-                lost.size()
-                        - healthy.stream().filter(it -> it.node().started().isAfter(since)).count();
+        List<CatalogEntry> healthy =
+                entries.stream().filter(it -> isHealthy(List.of(it))).toList();
+        long missing = lost.size()
+                - healthy.stream()
+                        .filter(it -> it.node().started().isAfter(since))
+                        .count();
         return missing >= Math.max(2, healthy.size());
     }
 
@@ -529,21 +456,20 @@ public final class Diagnoser {
     }
 
     private Optional<Problem> zone(String zone, List<Loss> lost) {
-        List<CatalogEntry> entries =
-                services.stream()
-                        .flatMap(it -> catalog.all(it).stream())
-                        .filter(it -> zoneOf(it.instance()).equalsIgnoreCase(zone))
-                        .toList();
-        List<String> names = lost.stream().map(it -> it.instance.service()).distinct().toList();
+        List<CatalogEntry> entries = services.stream()
+                .flatMap(it -> catalog.all(it).stream())
+                .filter(it -> zoneOf(it.instance()).equalsIgnoreCase(zone))
+                .toList();
+        List<String> names =
+                lost.stream().map(it -> it.instance.service()).distinct().toList();
         return names.size() > 1 && isSevere(lost, entries)
-                ? Optional.of(
-                        new Problem(
-                                        INSTANCES_LOST,
-                                        zone,
-                                        true,
-                                        "Zone " + zone + " has lost " + lost.size() + " instances.",
-                                        "They belong to " + names(names.stream()) + ".")
-                                .about(names, earliest(lost)))
+                ? Optional.of(new Problem(
+                                INSTANCES_LOST,
+                                zone,
+                                true,
+                                "Zone " + zone + " has lost " + lost.size() + " instances.",
+                                "They belong to " + names(names.stream()) + ".")
+                        .about(names, earliest(lost)))
                 : Optional.empty();
     }
 
@@ -553,26 +479,20 @@ public final class Diagnoser {
 
     private Optional<Problem> disagreement() {
         Instant limit = seen.now().minus(LONG_DISAGREEMENT);
-        List<String> names =
-                members.stream()
-                        .filter(it -> it.status().isLive() && it.lane().isEmpty())
-                        .filter(
-                                it ->
-                                        seen.disagreeing()
-                                                .getOrDefault(it.id().address(), Instant.MAX)
-                                                .isBefore(limit))
-                        .map(Member::name)
-                        .toList();
+        List<String> names = members.stream()
+                .filter(it -> it.status().isLive() && it.lane().isEmpty())
+                .filter(it -> seen.disagreeing()
+                        .getOrDefault(it.id().address(), Instant.MAX)
+                        .isBefore(limit))
+                .map(Member::name)
+                .toList();
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new Problem(
-                                VIEWS_DIFFER,
-                                names.get(0),
-                                false,
-                                names(names.stream())
-                                        + (names.size() == 1 ? " disagrees" : " disagree")
-                                        + " with this node.",
-                                "The lists of members or instances differ. The command gossip diff shows how."));
+                : Optional.of(new Problem(
+                        VIEWS_DIFFER,
+                        names.get(0),
+                        false,
+                        names(names.stream()) + (names.size() == 1 ? " disagrees" : " disagree") + " with this node.",
+                        "The lists of members or instances differ. The command gossip diff shows how."));
     }
 }

@@ -14,12 +14,10 @@ import io.gossipdiscovery.internal.report.metrics.CallGraph.ServiceMetrics;
 import io.gossipdiscovery.internal.report.metrics.CallGraph.Source;
 import io.gossipdiscovery.internal.swim.message.Codec;
 import io.gossipdiscovery.model.ProblemKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What is wrong in a cluster, according to one node. Immutable.
@@ -29,35 +27,16 @@ import java.util.stream.Stream;
  */
 public record Diagnosis(List<Problem> problems, @Nullable CallGraph callGraph) {
 
-    private static final Chart ANY_CHART =
-            new Chart(Instant.EPOCH, List.of(), List.of(), List.of(), List.of());
+    private static final Chart ANY_CHART = new Chart(Instant.EPOCH, List.of(), List.of(), List.of(), List.of());
     private static final ServiceMetrics ANY_SERVICE =
-            new ServiceMetrics(
-                    "",
-                    Source.CALLERS,
-                    false,
-                    Metrics.NONE,
-                    Instant.EPOCH,
-                    ANY_CHART,
-                    List.of(),
-                    List.of());
+            new ServiceMetrics("", Source.CALLERS, false, Metrics.NONE, Instant.EPOCH, ANY_CHART, List.of(), List.of());
 
     public Diagnosis readOrWrite(Codec codec) {
         return new Diagnosis(
-                codec.groups(
-                        problems,
-                        new Problem(ProblemKind.CALLS_FAIL, "", false, "", ""),
-                        Diagnosis::problem),
+                codec.groups(problems, new Problem(ProblemKind.CALLS_FAIL, "", false, "", ""), Diagnosis::problem),
                 codec.optional(
                         callGraph,
-                        new CallGraph(
-                                Instant.EPOCH,
-                                0,
-                                0,
-                                List.of(),
-                                Instant.EPOCH,
-                                List.of(),
-                                List.of()),
+                        new CallGraph(Instant.EPOCH, 0, 0, List.of(), Instant.EPOCH, List.of(), List.of()),
                         it -> codec.group(group -> graph(group, it))));
     }
 
@@ -87,11 +66,10 @@ public record Diagnosis(List<Problem> problems, @Nullable CallGraph callGraph) {
                 codec.groups(
                         graph.missing(),
                         new Missing("", "", Gap.SILENT),
-                        (group, it) ->
-                                new Missing(
-                                        text(group, it.member()),
-                                        text(group, it.application()),
-                                        group.constant(it.gap(), Gap.SILENT))),
+                        (group, it) -> new Missing(
+                                text(group, it.member()),
+                                text(group, it.application()),
+                                group.constant(it.gap(), Gap.SILENT))),
                 time(codec, graph.since()),
                 codec.groups(
                         graph.edges(),
@@ -111,11 +89,9 @@ public record Diagnosis(List<Problem> problems, @Nullable CallGraph callGraph) {
                 codec.groups(
                         edge.faults(),
                         new FaultyInstance("", InstanceFault.FAILING_OUTLIER),
-                        (group, it) ->
-                                new FaultyInstance(
-                                        text(group, it.instance()),
-                                        group.constant(
-                                                it.fault(), InstanceFault.FAILING_OUTLIER))));
+                        (group, it) -> new FaultyInstance(
+                                text(group, it.instance()),
+                                group.constant(it.fault(), InstanceFault.FAILING_OUTLIER))));
     }
 
     private static ServiceMetrics service(Codec codec, ServiceMetrics it) {
@@ -140,9 +116,8 @@ public record Diagnosis(List<Problem> problems, @Nullable CallGraph callGraph) {
         return codec.groups(
                 all,
                 new ServedMetrics("", Metrics.NONE),
-                (group, it) ->
-                        new ServedMetrics(
-                                text(group, it.name()), it.lastMinute().readOrWrite(group)));
+                (group, it) -> new ServedMetrics(
+                        text(group, it.name()), it.lastMinute().readOrWrite(group)));
     }
 
     private static String text(Codec codec, String value) {

@@ -5,7 +5,6 @@ import static io.gossipdiscovery.internal.report.Sentences.byName;
 import io.gossipdiscovery.internal.report.metrics.MemberCounts.Served;
 import io.gossipdiscovery.internal.report.metrics.ServedRequests.Failure;
 import io.gossipdiscovery.internal.report.metrics.ServedRequests.RecentFailures;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -29,9 +28,7 @@ final class FailureSummary {
         for (Served instance : instances) {
             for (RecentFailures it : instance.failures()) {
                 if (hasStatus.test(it.kind().status())) {
-                    it.ages().stream()
-                            .filter(seconds -> seconds < age)
-                            .forEach(any -> all.add(it.kind()));
+                    it.ages().stream().filter(seconds -> seconds < age).forEach(any -> all.add(it.kind()));
                 }
             }
         }
@@ -50,7 +47,6 @@ final class FailureSummary {
     }
 
     private static List<Failure> commonest(List<Failure> all, Function<Failure, String> key) {
-        return Collections.max(
-                byName(all.stream(), key).values(), Comparator.comparingInt(List::size));
+        return Collections.max(byName(all.stream(), key).values(), Comparator.comparingInt(List::size));
     }
 }

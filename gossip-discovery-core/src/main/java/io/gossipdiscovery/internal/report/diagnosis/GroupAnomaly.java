@@ -6,7 +6,6 @@ import static io.gossipdiscovery.internal.report.diagnosis.BadCallRate.SIGNIFICA
 import io.gossipdiscovery.internal.report.metrics.MemberCounts;
 import io.gossipdiscovery.internal.report.metrics.MemberGroup;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,8 +31,7 @@ record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, L
     private static final double CLEARLY_BETTER = 0.2;
 
     /** Judges the sum of all members. */
-    static <T extends MemberCounts> Optional<GroupAnomaly<T>> ofAll(
-            MemberGroup<T> all, Metric metric) {
+    static <T extends MemberCounts> Optional<GroupAnomaly<T>> ofAll(MemberGroup<T> all, Metric metric) {
         return Anomaly.among(all, metric).map(it -> of(it, all.members(), List.of()));
     }
 
@@ -49,16 +47,13 @@ record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, L
         List<T> recovered = new ArrayList<>();
         for (MemberGroup<T> part : all.parts()) {
             List<T> group = part.members();
-            List<T> single =
-                    group.stream()
-                            .filter(
-                                    it ->
-                                            metric == Metric.ERRORS
-                                                    && group.size() > 1
-                                                    && Anomaly.in(it.series(), it.series(), metric)
-                                                            .filter(namesMember)
-                                                            .isPresent())
-                            .toList();
+            List<T> single = group.stream()
+                    .filter(it -> metric == Metric.ERRORS
+                            && group.size() > 1
+                            && Anomaly.in(it.series(), it.series(), metric)
+                                    .filter(namesMember)
+                                    .isPresent())
+                    .toList();
             Anomaly ofGroup =
                     all.parts().size() == 1 ? null : Anomaly.among(part, metric).orElse(null);
             if (ofGroup == null || standingOut(single, group, metric).isPresent()) {
@@ -70,9 +65,7 @@ record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, L
         List<T> together = suspects.isEmpty() ? recovered : suspects;
         // If the rest has some errors too, one part may still be far worse.
         Stream<List<T>> alone =
-                all.parts().stream()
-                        .map(MemberGroup::members)
-                        .filter(it -> together.contains(it.get(0)));
+                all.parts().stream().map(MemberGroup::members).filter(it -> together.contains(it.get(0)));
         return Stream.concat(Stream.of(together), alone)
                 .flatMap(it -> standingOut(it, all.members(), metric).stream())
                 .findFirst();
@@ -85,15 +78,11 @@ record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, L
             return Optional.empty();
         }
         Set<NodeId> ids = some.stream().map(it -> it.member().id()).collect(Collectors.toSet());
-        List<T> others = all.stream().filter(it -> !ids.contains(it.member().id())).toList();
+        List<T> others =
+                all.stream().filter(it -> !ids.contains(it.member().id())).toList();
         double tolerated = some.get(0) instanceof MemberCounts.Served ? CLEARLY_BETTER : 0;
         return Anomaly.among(MemberGroup.of(some), metric)
-                .filter(
-                        it ->
-                                areSpared(
-                                        it,
-                                        it.threshold.ratesOf(MemberGroup.of(others)),
-                                        tolerated))
+                .filter(it -> areSpared(it, it.threshold.ratesOf(MemberGroup.of(others)), tolerated))
                 .map(it -> of(it, some, others));
     }
 
@@ -113,33 +102,27 @@ record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, L
                 return false;
             }
         }
-        boolean isSimilar =
-                anomaly.threshold.isReachedBy(meanwhile)
-                        && meanwhile.value() > tolerated * own.value();
+        boolean isSimilar = anomaly.threshold.isReachedBy(meanwhile) && meanwhile.value() > tolerated * own.value();
         return !isSimilar && own.evidenceAbove(meanwhile) > SIGNIFICANT;
     }
 
-    private static <T extends MemberCounts> GroupAnomaly<T> of(
-            Anomaly anomaly, List<T> judged, List<T> others) {
+    private static <T extends MemberCounts> GroupAnomaly<T> of(Anomaly anomaly, List<T> judged, List<T> others) {
         return new GroupAnomaly<>(
                 anomaly,
                 judged.stream()
-                        .filter(
-                                it ->
-                                        anomaly.threshold.rateOf(it, anomaly.age()).bad() > 0
-                                                || !others.isEmpty())
+                        .filter(it ->
+                                anomaly.threshold.rateOf(it, anomaly.age()).bad() > 0 || !others.isEmpty())
                         .toList(),
                 others.stream()
-                        .filter(
-                                it ->
-                                        anomaly.threshold.rateOf(it, anomaly.stated.toAge()).calls()
-                                                > 0)
+                        .filter(it -> anomaly.threshold
+                                        .rateOf(it, anomaly.stated.toAge())
+                                        .calls()
+                                > 0)
                         .toList());
     }
 
     /** Returns the rate of the spared members in the stated period. */
     BadCallRate meanwhile() {
-        return BadCallRate.between(
-                anomaly.threshold.ratesOf(MemberGroup.of(spared)), 0, anomaly.stated.toAge());
+        return BadCallRate.between(anomaly.threshold.ratesOf(MemberGroup.of(spared)), 0, anomaly.stated.toAge());
     }
 }

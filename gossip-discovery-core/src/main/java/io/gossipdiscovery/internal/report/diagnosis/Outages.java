@@ -7,7 +7,6 @@ import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.report.metrics.CallGraph;
 import io.gossipdiscovery.internal.report.metrics.MemberCounts.Called;
 import io.gossipdiscovery.internal.report.metrics.ServiceCounts;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,25 +36,24 @@ final class Outages {
      * too. A broken service fails the most calls, and the innermost call of a request is the
      * shortest.
      */
-    private static final Comparator<ServiceAnomaly> LIKELIEST_FIRST =
-            Comparator.comparing((ServiceAnomaly it) -> it.metric() == Metric.ERRORS)
-                    .thenComparing(it -> !it.isCountedByCallers())
-                    .thenComparing(ServiceAnomaly::sparesCallers)
-                    .thenComparingDouble(it -> -it.anomaly.peakRate())
-                    .thenComparingLong(it -> it.anomaly.medianMillis());
+    private static final Comparator<ServiceAnomaly> LIKELIEST_FIRST = Comparator.comparing(
+                    (ServiceAnomaly it) -> it.metric() == Metric.ERRORS)
+            .thenComparing(it -> !it.isCountedByCallers())
+            .thenComparing(ServiceAnomaly::sparesCallers)
+            .thenComparingDouble(it -> -it.anomaly.peakRate())
+            .thenComparingLong(it -> it.anomaly.medianMillis());
 
     /**
      * Among outages that have spread equally far, the newest critical one comes first, because an
      * older one is probably tolerated. Milder ones are ranked by their size, which puts a batch of
      * long calls last.
      */
-    private static final Comparator<Outage> MOST_URGENT_FIRST =
-            Comparator.comparing((Outage it) -> !it.isCritical())
-                    .thenComparing(it -> !it.has(part -> !part.anomaly.isOver()))
-                    .thenComparing(it -> !it.has(part -> part.metric() == Metric.ERRORS))
-                    .thenComparingLong(it -> -it.spread())
-                    .thenComparingInt(it -> it.isCritical() ? it.origin().anomaly.age() : 0)
-                    .thenComparingDouble(it -> -it.origin().anomaly.stated.scaledBad());
+    private static final Comparator<Outage> MOST_URGENT_FIRST = Comparator.comparing((Outage it) -> !it.isCritical())
+            .thenComparing(it -> !it.has(part -> !part.anomaly.isOver()))
+            .thenComparing(it -> !it.has(part -> part.metric() == Metric.ERRORS))
+            .thenComparingLong(it -> -it.spread())
+            .thenComparingInt(it -> it.isCritical() ? it.origin().anomaly.age() : 0)
+            .thenComparingDouble(it -> -it.origin().anomaly.stated.scaledBad());
 
     /** Includes the anomalies that have just ended, because those of their callers end later. */
     private final List<ServiceAnomaly> all = new ArrayList<>();
@@ -96,13 +94,11 @@ final class Outages {
                 ServiceAnomaly.of(it, metric).ifPresent(all::add);
             }
         }
-        Set<ServiceAnomaly> passedOn =
-                all.stream().filter(this::isPassedOn).collect(Collectors.toSet());
+        Set<ServiceAnomaly> passedOn = all.stream().filter(this::isPassedOn).collect(Collectors.toSet());
         // In a cycle, a caller that fails alone is the strongest evidence of the origin.
-        all.sort(
-                Comparator.comparing((ServiceAnomaly it) -> !it.isOfCaller())
-                        .thenComparing(passedOn::contains)
-                        .thenComparing(LIKELIEST_FIRST));
+        all.sort(Comparator.comparing((ServiceAnomaly it) -> !it.isOfCaller())
+                .thenComparing(passedOn::contains)
+                .thenComparing(LIKELIEST_FIRST));
     }
 
     /**
@@ -117,7 +113,10 @@ final class Outages {
                     badCalls.merge(
                             inner.metric(),
                             it.weight()
-                                    * inner.anomaly.threshold.rateOf(it, outer.anomaly.age()).bad(),
+                                    * inner.anomaly
+                                            .threshold
+                                            .rateOf(it, outer.anomaly.age())
+                                            .bad(),
                             Double::sum);
                 }
             }
@@ -170,18 +169,16 @@ final class Outages {
 
     /** Returns whether the inner calls can be the reason for the outer ones. */
     private boolean leadsTo(ServiceAnomaly inner, ServiceAnomaly outer) {
-        boolean canCause =
-                inner.metric() == outer.metric()
-                        || outer.metric() == Metric.ERRORS
-                        || inner.metric() == Metric.ERRORS && outer.metric() == Metric.LATENCY;
+        boolean canCause = inner.metric() == outer.metric()
+                || outer.metric() == Metric.ERRORS
+                || inner.metric() == Metric.ERRORS && outer.metric() == Metric.LATENCY;
         // An application counts the requests to all its services under the first one.
         if (inner.service().equalsIgnoreCase(outer.service())
                 || !outer.isCountedByCallers() && offers(outer.service(), inner.service())) {
             return canCause;
         }
-        boolean isNext =
-                inner.affected().stream().anyMatch(it -> offers(it.application(), outer.service()))
-                        || inner.isOfCaller() && inner.callers().equals(outer.callers());
+        boolean isNext = inner.affected().stream().anyMatch(it -> offers(it.application(), outer.service()))
+                || inner.isOfCaller() && inner.callers().equals(outer.callers());
         return canCause && isNext && isLargeEnough(inner.anomaly, outer.anomaly);
     }
 
@@ -194,8 +191,7 @@ final class Outages {
      * breaker, or hanging calls that occupy all threads, and both must have come first.
      */
     private static boolean isLargeEnough(Anomaly inner, Anomaly outer) {
-        boolean canBlock =
-                inner.metric() != Metric.LATENCY || inner.isMostlyBad() && !inner.isOver();
+        boolean canBlock = inner.metric() != Metric.LATENCY || inner.isMostlyBad() && !inner.isOver();
         return inner.metric() == Metric.ERRORS
                 || canBlock && inner.age() >= outer.minAge()
                 || 2 * inner.whole.scaledBad()
@@ -204,10 +200,9 @@ final class Outages {
 
     private static boolean beganTogether(Anomaly inner, Anomaly outer) {
         // Slow calls make their caller fail only once they occupy all its threads.
-        int delay =
-                inner.metric() == Metric.LATENCY && outer.metric() == Metric.ERRORS
-                        ? Anomaly.MEMORY_SECONDS
-                        : TOGETHER_SECONDS;
+        int delay = inner.metric() == Metric.LATENCY && outer.metric() == Metric.ERRORS
+                ? Anomaly.MEMORY_SECONDS
+                : TOGETHER_SECONDS;
         return outer.age() >= inner.healthySeconds - TOGETHER_SECONDS
                 && !precedes(inner, outer, delay)
                 && (!precedes(outer, inner, TOGETHER_SECONDS) || hasRisenWith(outer, inner));
@@ -218,8 +213,7 @@ final class Outages {
      */
     private static boolean precedes(Anomaly first, Anomaly second, int seconds) {
         BadCallRate meanwhile = second.between(second.age(), first.minAge() - seconds);
-        return !second.threshold.isReachedBy(meanwhile)
-                && meanwhile.evidenceAbove(second.whole.value()) < -LIKELY;
+        return !second.threshold.isReachedBy(meanwhile) && meanwhile.evidenceAbove(second.whole.value()) < -LIKELY;
     }
 
     /**
@@ -227,9 +221,7 @@ final class Outages {
      * succession look like one anomaly with a dip.
      */
     private static boolean hasRisenWith(Anomaly older, Anomaly newer) {
-        BadCallRate dip =
-                older.between(
-                        newer.minAge(), Math.min(newer.age() + TOGETHER_SECONDS, older.minAge()));
+        BadCallRate dip = older.between(newer.minAge(), Math.min(newer.age() + TOGETHER_SECONDS, older.minAge()));
         return older.between(older.healthySeconds, newer.minAge()).evidenceAbove(dip) > SIGNIFICANT;
     }
 
@@ -239,43 +231,32 @@ final class Outages {
      */
     private static boolean outlasts(Anomaly outer, ServiceAnomaly inner) {
         int healthy = inner.anomaly.healthySeconds;
-        int seen =
-                inner.affected().stream()
-                        .mapToInt(it -> inner.anomaly.threshold.rateOf(it, healthy).toAge())
-                        .min()
-                        .orElse(healthy);
-        return outer.threshold.isExceededBy(
-                outer.between(0, Math.min(seen - TOGETHER_SECONDS, outer.stated.toAge())));
+        int seen = inner.affected().stream()
+                .mapToInt(it -> inner.anomaly.threshold.rateOf(it, healthy).toAge())
+                .min()
+                .orElse(healthy);
+        return outer.threshold.isExceededBy(outer.between(0, Math.min(seen - TOGETHER_SECONDS, outer.stated.toAge())));
     }
 
     private static Problem describe(Outage outage, Instant now) {
         String subject = outage.origin().subject();
-        List<ServiceAnomaly> own =
-                outage.chain.stream()
-                        .filter(
-                                it ->
-                                        it.subject().equals(subject)
-                                                && it.isOfCaller() == outage.origin().isOfCaller())
-                        .sorted(
-                                Comparator.comparing((ServiceAnomaly it) -> it.anomaly.hasEnded)
-                                        .thenComparing(ServiceAnomaly::metric))
-                        .toList();
+        List<ServiceAnomaly> own = outage.chain.stream()
+                .filter(it -> it.subject().equals(subject)
+                        && it.isOfCaller() == outage.origin().isOfCaller())
+                .sorted(Comparator.comparing((ServiceAnomaly it) -> it.anomaly.hasEnded)
+                        .thenComparing(ServiceAnomaly::metric))
+                .toList();
         ServiceAnomaly first = own.get(0);
         List<String> detail = new ArrayList<>(first.details());
-        own.stream()
-                .skip(1)
-                .filter(it -> !it.anomaly.hasEnded)
-                .limit(1)
-                .forEach(it -> detail.add(it.summary()));
+        own.stream().skip(1).filter(it -> !it.anomaly.hasEnded).limit(1).forEach(it -> detail.add(it.summary()));
         // Of the effects, the worst and outermost one is closest to what users see. A version that
         // fails alone says even more.
         outage.chain.stream()
                 .filter(it -> !own.contains(it) && !it.anomaly.hasEnded)
-                .max(
-                        Comparator.comparing((ServiceAnomaly it) -> !it.outliers().isEmpty())
-                                .thenComparing(ServiceAnomaly::isCritical)
-                                .thenComparing(it -> it.metric() == Metric.ERRORS)
-                                .thenComparing(outage.chain::indexOf))
+                .max(Comparator.comparing((ServiceAnomaly it) -> !it.outliers().isEmpty())
+                        .thenComparing(ServiceAnomaly::isCritical)
+                        .thenComparing(it -> it.metric() == Metric.ERRORS)
+                        .thenComparing(outage.chain::indexOf))
                 .ifPresent(it -> detail.add("Further up, " + it.summary()));
         Anomaly anomaly = first.anomaly;
         return new Problem(
@@ -287,6 +268,9 @@ final class Outages {
                 anomaly.isDated() ? CallGraph.timeOf(anomaly.age(), now) : null,
                 anomaly.earlierRate(),
                 own.stream().map(ServiceAnomaly::service).distinct().toList(),
-                outage.chain.stream().flatMap(it -> it.callers().stream()).distinct().toList());
+                outage.chain.stream()
+                        .flatMap(it -> it.callers().stream())
+                        .distinct()
+                        .toList());
     }
 }

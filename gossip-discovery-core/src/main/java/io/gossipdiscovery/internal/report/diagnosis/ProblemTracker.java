@@ -12,7 +12,6 @@ import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -85,8 +84,7 @@ public final class ProblemTracker {
      * @param members at least those that announce problems
      * @param nowNanos the current time on the clock that the registered {@link Balancer}s use
      */
-    public synchronized List<Problem> update(
-            CatalogSnapshot catalog, Collection<Member> members, long nowNanos) {
+    public synchronized List<Problem> update(CatalogSnapshot catalog, Collection<Member> members, long nowNanos) {
         if (catalog != seen) {
             Set<String> changed = catalog.changedSince(seen);
             changed.forEach(lastResorts::remove);
@@ -96,32 +94,29 @@ public final class ProblemTracker {
             seen = catalog;
         }
         if (nowNanos / JUDGING_NANOS != updatedNanos / JUDGING_NANOS) {
-            ofCalls = balancers.stream().flatMap(it -> judge(it, nowNanos).stream()).toList();
+            ofCalls = balancers.stream()
+                    .flatMap(it -> judge(it, nowNanos).stream())
+                    .toList();
         }
         long elapsedNanos = nowNanos - updatedNanos;
         updatedNanos = nowNanos;
         Map<Key, Problem> found = new HashMap<>();
-        find(catalog, members, nowNanos)
-                .forEach(it -> found.putIfAbsent(new Key(it.kind(), it.subject()), it));
+        find(catalog, members, nowNanos).forEach(it -> found.putIfAbsent(new Key(it.kind(), it.subject()), it));
         if (found.isEmpty() && tracked.isEmpty()) {
             return List.of();
         }
-        tracked.forEach(
-                (key, it) ->
-                        it.weightNanos += found.containsKey(key) ? elapsedNanos : -elapsedNanos);
-        tracked.entrySet()
-                .removeIf(it -> it.getValue().weightNanos <= 0 && !found.containsKey(it.getKey()));
-        found.forEach(
-                (key, problem) -> {
-                    Tracked it = tracked.computeIfAbsent(key, any -> new Tracked(problem));
-                    it.latest = problem;
-                    if (it.weightNanos >= SETTLE_NANOS
-                            || key.kind == ProblemKind.UDP_BLOCKED
-                            || key.kind == ProblemKind.TCP_BLOCKED) {
-                        it.weightNanos = SETTLE_NANOS;
-                        it.isListed = true;
-                    }
-                });
+        tracked.forEach((key, it) -> it.weightNanos += found.containsKey(key) ? elapsedNanos : -elapsedNanos);
+        tracked.entrySet().removeIf(it -> it.getValue().weightNanos <= 0 && !found.containsKey(it.getKey()));
+        found.forEach((key, problem) -> {
+            Tracked it = tracked.computeIfAbsent(key, any -> new Tracked(problem));
+            it.latest = problem;
+            if (it.weightNanos >= SETTLE_NANOS
+                    || key.kind == ProblemKind.UDP_BLOCKED
+                    || key.kind == ProblemKind.TCP_BLOCKED) {
+                it.weightNanos = SETTLE_NANOS;
+                it.isListed = true;
+            }
+        });
         return tracked.values().stream()
                 .filter(it -> it.isListed)
                 .map(it -> it.latest)
@@ -137,8 +132,7 @@ public final class ProblemTracker {
             if (it.balancer().window().isInUse(nowNanos)) {
                 active.add(it.service());
                 // A detour around healthy instances follows errors, which are judged above.
-                if (it.hasFallenBack().getAsBoolean()
-                        && !Router.isHealthy(catalog.all(it.service()))) {
+                if (it.hasFallenBack().getAsBoolean() && !Router.isHealthy(catalog.all(it.service()))) {
                     found.add(fallback(it.service()));
                     fallenBack.add(it.service());
                 }
@@ -152,28 +146,23 @@ public final class ProblemTracker {
 
     private static List<Problem> judge(NamedBalancer named, long nowNanos) {
         CallWindow window = named.balancer().window();
-        CallSeries series =
-                window.roughSeries(
-                        Math.floorMod(
-                                TimeUnit.NANOSECONDS.toSeconds(nowNanos), CallSeries.STEP_SECONDS),
-                        nowNanos);
+        CallSeries series = window.roughSeries(
+                Math.floorMod(TimeUnit.NANOSECONDS.toSeconds(nowNanos), CallSeries.STEP_SECONDS), nowNanos);
         // Sanitize the name, because a gateway may have taken it from an untrusted request.
         String name = TextSanitizer.of(named.service());
         return Stream.of(Metric.values())
                 .flatMap(it -> Anomaly.in(series, series, it).stream())
                 .filter(it -> !it.hasEnded)
-                .map(
-                        it ->
-                                new Problem(
-                                        it.metric().kind,
-                                        name,
-                                        Problem.Severity.of(it.isCritical()),
-                                        it.summary("calls to " + name),
-                                        it.evidence(window.latestError()),
-                                        null,
-                                        it.earlierRate(),
-                                        List.of(),
-                                        List.of()))
+                .map(it -> new Problem(
+                        it.metric().kind,
+                        name,
+                        Problem.Severity.of(it.isCritical()),
+                        it.summary("calls to " + name),
+                        it.evidence(window.latestError()),
+                        null,
+                        it.earlierRate(),
+                        List.of(),
+                        List.of()))
                 .toList();
     }
 

@@ -10,9 +10,6 @@ import io.gossipdiscovery.internal.report.metrics.MemberCounts.Served;
 import io.gossipdiscovery.internal.report.metrics.MemberGroup;
 import io.gossipdiscovery.internal.report.metrics.ServiceCounts;
 import io.gossipdiscovery.model.ProblemKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -20,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What is wrong with one metric of one service. Its callers and its instances may both have seen
@@ -27,8 +25,7 @@ import java.util.stream.Stream;
  */
 final class ServiceAnomaly {
 
-    private static final Comparator<GroupAnomaly<?>> ONGOING_FIRST =
-            Comparator.comparing(it -> it.anomaly().hasEnded);
+    private static final Comparator<GroupAnomaly<?>> ONGOING_FIRST = Comparator.comparing(it -> it.anomaly().hasEnded);
 
     /** The anomaly whose metrics are stated. */
     final Anomaly anomaly;
@@ -56,15 +53,11 @@ final class ServiceAnomaly {
         this.outliers = outliers;
         this.isSeenByInstances = isSeenByInstances;
         Threshold threshold = anomaly.threshold;
-        affected =
-                called != null
-                        ? called.affected()
-                        : counts.callers().members().stream()
-                                .filter(
-                                        it ->
-                                                threshold.isReachedBy(
-                                                        threshold.rateOf(it, anomaly.age())))
-                                .toList();
+        affected = called != null
+                ? called.affected()
+                : counts.callers().members().stream()
+                        .filter(it -> threshold.isReachedBy(threshold.rateOf(it, anomaly.age())))
+                        .toList();
     }
 
     /**
@@ -72,40 +65,27 @@ final class ServiceAnomaly {
      * the instances are more alarming.
      */
     static Optional<ServiceAnomaly> of(ServiceCounts counts, Metric metric) {
-        Optional<GroupAnomaly<Called>> called =
-                Stream.of(
-                                GroupAnomaly.ofOutliers(
-                                        counts.callers(),
-                                        metric,
-                                        it -> it.isMostlyBad() && !it.hasEnded),
-                                GroupAnomaly.ofAll(counts.callers(), metric))
-                        .flatMap(Optional::stream)
-                        .min(ONGOING_FIRST);
+        Optional<GroupAnomaly<Called>> called = Stream.of(
+                        GroupAnomaly.ofOutliers(counts.callers(), metric, it -> it.isMostlyBad() && !it.hasEnded),
+                        GroupAnomaly.ofAll(counts.callers(), metric))
+                .flatMap(Optional::stream)
+                .min(ONGOING_FIRST);
         Optional<Anomaly> served =
-                judgesInstances(counts, metric)
-                        ? Anomaly.among(counts.instances(), metric)
-                        : Optional.empty();
+                judgesInstances(counts, metric) ? Anomaly.among(counts.instances(), metric) : Optional.empty();
         Optional<GroupAnomaly<Served>> outliers =
                 metric == Metric.ERRORS ? failingInstances(counts.instances()) : Optional.empty();
         return Stream.concat(called.map(GroupAnomaly::anomaly).stream(), served.stream())
-                .min(
-                        Comparator.comparing((Anomaly it) -> it.hasEnded)
-                                .thenComparing(it -> !it.isCritical()))
+                .min(Comparator.comparing((Anomaly it) -> it.hasEnded).thenComparing(it -> !it.isCritical()))
                 .filter(it -> !it.hasEnded || outliers.isEmpty())
                 .or(() -> outliers.map(GroupAnomaly::anomaly))
-                .map(
-                        chosen ->
-                                new ServiceAnomaly(
-                                        counts,
-                                        chosen,
-                                        called.filter(it -> it.anomaly() == chosen).orElse(null),
-                                        outliers.orElse(null),
-                                        outliers.isPresent()
-                                                || served.filter(
-                                                                it ->
-                                                                        !it.isOver()
-                                                                                || chosen.isOver())
-                                                        .isPresent()));
+                .map(chosen -> new ServiceAnomaly(
+                        counts,
+                        chosen,
+                        called.filter(it -> it.anomaly() == chosen).orElse(null),
+                        outliers.orElse(null),
+                        outliers.isPresent()
+                                || served.filter(it -> !it.isOver() || chosen.isOver())
+                                        .isPresent()));
     }
 
     /**
@@ -117,15 +97,14 @@ final class ServiceAnomaly {
             case ERRORS, CLIENT_ERRORS -> true;
             case REDIRECTS -> false;
             case LATENCY ->
-                    counts.hasOtherClients()
-                            || counts.instances().series().buckets().size()
-                                    > counts.callers().series().buckets().size();
+                counts.hasOtherClients()
+                        || counts.instances().series().buckets().size()
+                                > counts.callers().series().buckets().size();
         };
     }
 
     private static Optional<GroupAnomaly<Served>> failingInstances(MemberGroup<Served> all) {
-        return GroupAnomaly.ofOutliers(all, Metric.ERRORS, it -> !it.hasEnded)
-                .filter(it -> !it.anomaly().hasEnded);
+        return GroupAnomaly.ofOutliers(all, Metric.ERRORS, it -> !it.hasEnded).filter(it -> !it.anomaly().hasEnded);
     }
 
     String service() {
@@ -178,7 +157,8 @@ final class ServiceAnomaly {
         return called == null
                 ? null
                 : Collections.min(
-                                affected, Comparator.comparingLong(it -> it.callee().idleMillis()))
+                                affected,
+                                Comparator.comparingLong(it -> it.callee().idleMillis()))
                         .callee()
                         .latestError();
     }
@@ -208,7 +188,9 @@ final class ServiceAnomaly {
         if (called == null || !isOfCaller()) {
             return service();
         }
-        return affected.size() == 1 ? namesOf(affected, called.spared()) : callers().get(0);
+        return affected.size() == 1
+                ? namesOf(affected, called.spared())
+                : callers().get(0);
     }
 
     String summary() {
@@ -219,13 +201,10 @@ final class ServiceAnomaly {
         if (called == null) {
             return anomaly.summary("requests to " + service());
         }
-        return anomaly.summary(
-                "calls "
-                        + (sparesCallers()
-                                ? "from " + namesOf(affected, called.spared()) + " "
-                                : "")
-                        + "to "
-                        + service());
+        return anomaly.summary("calls "
+                + (sparesCallers() ? "from " + namesOf(affected, called.spared()) + " " : "")
+                + "to "
+                + service());
     }
 
     /** Returns a sentence such as "orders 1.5 fails 9 of 10 requests, and 1.4 none of 590." */
@@ -236,14 +215,10 @@ final class ServiceAnomaly {
         boolean isOne = (isVersion ? failing : it.affected()).size() == 1;
         return "%s %s %s requests, and %s %s."
                 .formatted(
-                        isVersion
-                                ? service() + " " + names(failing.stream())
-                                : names(outliers().stream()),
+                        isVersion ? service() + " " + names(failing.stream()) : names(outliers().stream()),
                         it.anomaly().isOver() ? "failed" : isOne ? "fails" : "fail",
                         it.anomaly().stated.counts(),
-                        isVersion && !healthy.contains("")
-                                ? names(healthy.stream())
-                                : "the rest of " + service(),
+                        isVersion && !healthy.contains("") ? names(healthy.stream()) : "the rest of " + service(),
                         it.meanwhile().counts());
     }
 
@@ -257,12 +232,11 @@ final class ServiceAnomaly {
         }
         all.add(whatFails());
         if (called != null && sparesCallers()) {
-            all.add(
-                    "Of the calls from %s, %s %s."
-                            .formatted(
-                                    namesOf(called.spared(), affected),
-                                    called.meanwhile().percentage(),
-                                    anomaly.threshold.verb(false)));
+            all.add("Of the calls from %s, %s %s."
+                    .formatted(
+                            namesOf(called.spared(), affected),
+                            called.meanwhile().percentage(),
+                            anomaly.threshold.verb(false)));
         } else if (!affected.isEmpty()) {
             all.add("This affects " + names(callers().stream()) + ".");
         }
@@ -276,8 +250,7 @@ final class ServiceAnomaly {
      */
     private String whatFails() {
         BadCallRate stated = (outliers == null ? anomaly : outliers.anomaly()).stated;
-        List<Served> instances =
-                outliers == null ? counts.instances().members() : outliers.affected();
+        List<Served> instances = outliers == null ? counts.instances().members() : outliers.affected();
         CallCounts served = MemberGroup.of(instances).scaled().between(0, stated.toAge());
         if (metric() == Metric.ERRORS && 2 * served.errors() > stated.scaledBad()) {
             return FailureSummary.of(instances, it -> it >= 500, stated.toAge());
@@ -286,10 +259,8 @@ final class ServiceAnomaly {
             // Instances see an anomaly only in statuses other than 404, so it tells which have
             // risen.
             boolean isNotFound =
-                    !isSeenByInstances
-                            && 2 * served.get(CallCounts.Counter.NOT_FOUND) > served.clientErrors();
-            return FailureSummary.of(
-                    instances, it -> it < 500 && (it == 404) == isNotFound, stated.toAge());
+                    !isSeenByInstances && 2 * served.get(CallCounts.Counter.NOT_FOUND) > served.clientErrors();
+            return FailureSummary.of(instances, it -> it < 500 && (it == 404) == isNotFound, stated.toAge());
         }
         return "";
     }
@@ -297,12 +268,7 @@ final class ServiceAnomaly {
     /** Names a member instead of its application if that also has a member on the other side. */
     private static String namesOf(List<Called> side, List<Called> otherSide) {
         Set<String> divided = byName(otherSide.stream(), Called::application).keySet();
-        return names(
-                side.stream()
-                        .map(
-                                it ->
-                                        divided.contains(it.application())
-                                                ? it.member().name()
-                                                : it.application()));
+        return names(side.stream()
+                .map(it -> divided.contains(it.application()) ? it.member().name() : it.application()));
     }
 }

@@ -6,7 +6,6 @@ import io.gossipdiscovery.internal.balancer.CallSeries;
 import io.gossipdiscovery.internal.balancer.CallSeries.Bucket;
 import io.gossipdiscovery.internal.report.metrics.MemberCounts;
 import io.gossipdiscovery.internal.report.metrics.MemberGroup;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,23 +40,14 @@ final class Threshold {
         int to = series.buckets().get(series.buckets().size() - 1).fromAge();
         int from = metric == Metric.ERRORS ? to : endOfBaseline(series);
         baseline = scaled.between(from, to);
-        slowBin =
-                Math.max(CallCounts.QUARTER_SECOND_BIN, baseline.binOfQuantile(1 - TOLERANCE) + 1);
+        slowBin = Math.max(CallCounts.QUARTER_SECOND_BIN, baseline.binOfQuantile(1 - TOLERANCE) + 1);
         CallCounts counted = series.between(from, to);
         BadCallRate all = rateOf(new Bucket(from, to, counted), baseline);
         // A call that has failed could not get another status, so it says nothing about the usual
         // ones.
-        usual =
-                metric == Metric.LATENCY
-                        ? all
-                        : all.minus(
-                                new BadCallRate(
-                                        0,
-                                        counted.errors(),
-                                        0,
-                                        baseline.get(Counter.ERRORS),
-                                        from,
-                                        to));
+        usual = metric == Metric.LATENCY
+                ? all
+                : all.minus(new BadCallRate(0, counted.errors(), 0, baseline.get(Counter.ERRORS), from, to));
     }
 
     /**
@@ -116,7 +106,8 @@ final class Threshold {
         long minAge = metric == Metric.LATENCY ? Math.max(1, slowMillis() / 1000) + 1 : 0;
         List<BadCallRate> rates = new ArrayList<>();
         for (int i = 0; i < series.buckets().size(); i++) {
-            BadCallRate it = rateOf(series.buckets().get(i), scaled.buckets().get(i).counts());
+            BadCallRate it =
+                    rateOf(series.buckets().get(i), scaled.buckets().get(i).counts());
             if (it.calls() > 0 && it.fromAge() >= minAge) {
                 rates.add(it);
             }
@@ -172,11 +163,9 @@ final class Threshold {
             case CLIENT_ERRORS -> (isPast ? "got" : "get") + " a client error (4xx)";
             case REDIRECTS -> (isPast ? "were" : "are") + " redirected";
             case LATENCY ->
-                    (isPast ? "took" : "take")
-                            + " over "
-                            + (slowMillis() < 1000
-                                    ? slowMillis() + " ms"
-                                    : slowMillis() / 1000 + " s");
+                (isPast ? "took" : "take")
+                        + " over "
+                        + (slowMillis() < 1000 ? slowMillis() + " ms" : slowMillis() / 1000 + " s");
         };
     }
 }

@@ -2,11 +2,9 @@ package io.gossipdiscovery.internal.report.history;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
-
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
-
-import java.util.function.Consumer;
 
 /**
  * Writes cluster events to the log, identifying each member by its service name. Of the news about
@@ -36,11 +34,10 @@ public final class ClusterEventLogger implements Consumer<HistoryEntry> {
             case FLAPPING -> write(Level.DEBUG, event, "is flapping: it fails repeatedly");
             case DIED -> write(Level.INFO, event, "was " + event.detail());
             case ISOLATED ->
-                    write(
-                            Level.WARN,
-                            event,
-                            "No other node replies to this node. It keeps the services it knows."
-                                    + " Check its network.");
+                write(
+                        Level.WARN,
+                        event,
+                        "No other node replies to this node. It keeps the services it knows." + " Check its network.");
             case RECONNECTED -> write(Level.INFO, event, "Other nodes reply again");
             default -> {} // other events appear on the cluster page but are not logged
         }

@@ -2,14 +2,12 @@ package io.gossipdiscovery.internal.report.history;
 
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.model.NodeId;
-
-import org.slf4j.Logger;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Set;
+import org.slf4j.Logger;
 
 /** Logs once why this node ignores an instance of a member. Event loop only. */
 public final class DroppedInstanceLogger implements MemberListener {
@@ -43,10 +41,7 @@ public final class DroppedInstanceLogger implements MemberListener {
         }
         if (logged.size() < MAX_WARNINGS && logged.add(owner.address() + " " + reason)) {
             lastWarning = clock.instant();
-            log.warn(
-                    "Ignored a part of what node {} announces: {}. Correct its registration",
-                    owner.address(),
-                    reason);
+            log.warn("Ignored a part of what node {} announces: {}. Correct its registration", owner.address(), reason);
         }
     }
 }

@@ -6,13 +6,11 @@ import io.gossipdiscovery.internal.swim.runtime.ProbeResult.TcpAnswer;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Why a node considers the member at an address alive, suspect or dead. Immutable.
@@ -140,15 +138,16 @@ public record Explanation(
      * @param deadAt when the suspicion times out; null if it is refuted or the member is dead
      */
     public record Report(
-            List<String> by, FailureEvidence evidence, int reporters, @Nullable Instant deadAt) {}
+            List<String> by,
+            FailureEvidence evidence,
+            int reporters,
+            @Nullable Instant deadAt) {}
 
     /** Returns the current state, then one line for each event. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();
-        text.append(
-                member.map(known -> known.id() + " is " + known.status())
-                        .orElse(address + " is not known"));
+        text.append(member.map(known -> known.id() + " is " + known.status()).orElse(address + " is not known"));
         steps.forEach(step -> text.append('\n').append(step.at).append(' ').append(step.text));
         return text.toString();
     }

@@ -20,9 +20,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -42,6 +39,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Bounded diagnostic history of a node: events, member histories and statistics. Thread-safe. */
 public final class History implements MemberListener {
@@ -77,8 +75,7 @@ public final class History implements MemberListener {
     private final Map<String, Instant> published = new HashMap<>();
     private final Map<String, Instant> failing = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final TerminatedInstances ended = new TerminatedInstances();
-    private final Map<String, Instant> unhealthySince =
-            new LruMap<>(TerminatedInstances.MAX_INSTANCES);
+    private final Map<String, Instant> unhealthySince = new LruMap<>(TerminatedInstances.MAX_INSTANCES);
 
     NodeId self;
     int localHealth;
@@ -98,8 +95,7 @@ public final class History implements MemberListener {
      * @param bytes returns the number of bytes that the node has sent and received so far
      * @param log receives each event at once
      */
-    public History(
-            NodeId self, InstantSource clock, LongSupplier bytes, Consumer<HistoryEntry> log) {
+    public History(NodeId self, InstantSource clock, LongSupplier bytes, Consumer<HistoryEntry> log) {
         this.self = self;
         this.clock = clock;
         this.log = log;
@@ -137,14 +133,13 @@ public final class History implements MemberListener {
         Map<Address, Explanation.Status> statuses = new HashMap<>();
         Map<Address, Instant> disagreeing = new HashMap<>();
         synchronized (this) {
-            members.forEach(
-                    (address, it) -> {
-                        statuses.put(address, it.status);
-                        Instant since = it.agreement.differentSince();
-                        if (since != null && Boolean.FALSE.equals(it.agreement.isSame())) {
-                            disagreeing.put(address, since);
-                        }
-                    });
+            members.forEach((address, it) -> {
+                statuses.put(address, it.status);
+                Instant since = it.agreement.differentSince();
+                if (since != null && Boolean.FALSE.equals(it.agreement.isSame())) {
+                    disagreeing.put(address, since);
+                }
+            });
             return new Observations(
                     now(),
                     statuses,
@@ -165,9 +160,7 @@ public final class History implements MemberListener {
             boolean isHealthy = Router.isHealthy(after.all(service));
             if (isHealthy != Router.isHealthy(before.all(service))) {
                 synchronized (this) {
-                    unhealthySince.compute(
-                            service.toLowerCase(Locale.ROOT),
-                            (name, old) -> isHealthy ? null : now());
+                    unhealthySince.compute(service.toLowerCase(Locale.ROOT), (name, old) -> isHealthy ? null : now());
                 }
             }
             var change = ListChange.between(before.all(service), after.all(service));
@@ -181,15 +174,16 @@ public final class History implements MemberListener {
         }
     }
 
-    private static List<CatalogEntry> externalOnlyIn(
-            List<CatalogEntry> one, List<CatalogEntry> other) {
-        List<CatalogEntry> external = one.stream().filter(CatalogEntry::isExternal).toList();
+    private static List<CatalogEntry> externalOnlyIn(List<CatalogEntry> one, List<CatalogEntry> other) {
+        List<CatalogEntry> external =
+                one.stream().filter(CatalogEntry::isExternal).toList();
         if (external.isEmpty()) {
             return external;
         }
-        Set<Instance.Key> keys =
-                other.stream().map(it -> it.instance().key()).collect(Collectors.toSet());
-        return external.stream().filter(it -> !keys.contains(it.instance().key())).toList();
+        Set<Instance.Key> keys = other.stream().map(it -> it.instance().key()).collect(Collectors.toSet());
+        return external.stream()
+                .filter(it -> !keys.contains(it.instance().key()))
+                .toList();
     }
 
     public synchronized void add(HistoryEntry event) {
@@ -220,16 +214,17 @@ public final class History implements MemberListener {
                 known.agreement,
                 known.lastReply,
                 steps,
-                steps.isEmpty() ? 0 : countAgreeingSince(steps.get(steps.size() - 1).at()));
+                steps.isEmpty()
+                        ? 0
+                        : countAgreeingSince(steps.get(steps.size() - 1).at()));
     }
 
     /** Counts the live peers whose member list matched this node's after the given time. */
     private int countAgreeingSince(Instant time) {
-        return (int)
-                members.values().stream()
-                        .map(member -> member.agreement.lastSame())
-                        .filter(last -> last != null && last.isAfter(time))
-                        .count();
+        return (int) members.values().stream()
+                .map(member -> member.agreement.lastSame())
+                .filter(last -> last != null && last.isAfter(time))
+                .count();
     }
 
     Instant now() {
@@ -270,8 +265,7 @@ public final class History implements MemberListener {
     }
 
     @Override
-    public synchronized void memberSuspected(
-            Rumor.Suspect suspicion, int reporters, long remainingNanos) {
+    public synchronized void memberSuspected(Rumor.Suspect suspicion, int reporters, long remainingNanos) {
         changes++;
         Instant deadAt = now().plusMillis(TimeUnit.NANOSECONDS.toMillis(remainingNanos));
         member(suspicion.about()).suspected(suspicion, reporters, deadAt);
@@ -338,12 +332,14 @@ public final class History implements MemberListener {
      * isolated again soon.
      */
     private boolean suspectsMostPeers() {
-        List<Member> peers =
-                members.values().stream()
-                        .flatMap(it -> Stream.ofNullable(it.latest))
-                        .filter(it -> it.status().isLive() && !it.id().equals(self))
-                        .toList();
-        return 2 * peers.stream().filter(it -> it.status() == MemberStatus.SUSPECT).count()
+        List<Member> peers = members.values().stream()
+                .flatMap(it -> Stream.ofNullable(it.latest))
+                .filter(it -> it.status().isLive() && !it.id().equals(self))
+                .toList();
+        return 2
+                        * peers.stream()
+                                .filter(it -> it.status() == MemberStatus.SUSPECT)
+                                .count()
                 > peers.size();
     }
 
@@ -381,17 +377,8 @@ public final class History implements MemberListener {
         if (isNews(failing, problem.subject() + " " + problem.affectsCalls())) {
             // An outage that lasts is recorded again, because its first entry leaves the last hour.
             Instant since = problem.since();
-            Instant at =
-                    since != null && since.plus(REPEAT_INTERVAL).isAfter(now()) ? since : now();
-            add(
-                    new HistoryEntry(
-                            at,
-                            Kind.CALLS_FAILED,
-                            null,
-                            null,
-                            null,
-                            problem.summary(),
-                            problem.subject()));
+            Instant at = since != null && since.plus(REPEAT_INTERVAL).isAfter(now()) ? since : now();
+            add(new HistoryEntry(at, Kind.CALLS_FAILED, null, null, null, problem.summary(), problem.subject()));
         }
     }
 
@@ -417,9 +404,7 @@ public final class History implements MemberListener {
         } else if (!now().isBefore(lastChange.plus(QUIET))) {
             Instant since = Objects.requireNonNullElse(last.differentSince(), now());
             boolean disagrees = !now().isBefore(since.plus(DISAGREES_AFTER));
-            member.agreement =
-                    new Agreement(
-                            disagrees ? Boolean.FALSE : last.isSame(), last.lastSame(), since);
+            member.agreement = new Agreement(disagrees ? Boolean.FALSE : last.isSame(), last.lastSame(), since);
             if (disagrees && !didDiffer) {
                 add(new HistoryEntry(since, Kind.DISAGREED, member.named));
             }

@@ -3,12 +3,10 @@ package io.gossipdiscovery.internal.report.history;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something that happened in the cluster, as one node saw it. Immutable.
@@ -119,16 +117,12 @@ public record HistoryEntry(
     /** Returns the member with only its first instance and no labels, to save memory. */
     private static Member withFirstInstance(Member member) {
         NodeMetadata all = member.metadata().orElse(null);
-        if (all == null
-                || all.labels().isEmpty()
-                        && all.instances().size() <= 1
-                        && !all.speaksForOthers()) {
+        if (all == null || all.labels().isEmpty() && all.instances().size() <= 1 && !all.speaksForOthers()) {
             return member;
         }
-        return member.withMetadata(
-                new NodeMetadata(
-                        all.version(),
-                        Collections.emptySortedMap(),
-                        member.firstInstance().stream().toList()));
+        return member.withMetadata(new NodeMetadata(
+                all.version(),
+                Collections.emptySortedMap(),
+                member.firstInstance().stream().toList()));
     }
 }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.report.history;
 
 import io.gossipdiscovery.internal.report.history.Explanation.Probe;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
-
 import java.util.List;
 
 /** Formats probe results and failure reasons for a member's history. */
@@ -11,12 +10,11 @@ final class HistoryFormatter {
 
     static String of(Probe probe) {
         if (probe.path() != null) {
-            String path =
-                    switch (probe.path()) {
-                        case UDP -> "by UDP";
-                        case TCP -> "by TCP";
-                        case HELPER -> "through another member";
-                    };
+            String path = switch (probe.path()) {
+                case UDP -> "by UDP";
+                case TCP -> "by TCP";
+                case HELPER -> "through another member";
+            };
             return "replied " + path + " after " + probe.millis() + " ms";
         }
         StringBuilder text = new StringBuilder();

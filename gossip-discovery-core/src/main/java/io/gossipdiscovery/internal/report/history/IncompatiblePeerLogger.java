@@ -4,13 +4,11 @@ import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Logs one warning for each peer that supports none of this node's wire format versions.
@@ -48,8 +46,7 @@ public final class IncompatiblePeerLogger implements SwimListener {
     }
 
     @Override
-    public synchronized void versionsConflict(
-            Address from, Address peer, WireVersions own, WireVersions theirs) {
+    public synchronized void versionsConflict(Address from, Address peer, WireVersions own, WireVersions theirs) {
         long now = nanoClock.getAsLong();
         if (now - periodStartNanos >= PERIOD.toNanos()) {
             periodStartNanos = now;
@@ -81,8 +78,7 @@ public final class IncompatiblePeerLogger implements SwimListener {
         return null;
     }
 
-    private record Conflict(
-            Address from, WireVersions own, WireVersions theirs, long nanos, boolean isLogged) {
+    private record Conflict(Address from, WireVersions own, WireVersions theirs, long nanos, boolean isLogged) {
         String text() {
             return own.explainConflict(theirs, "this node");
         }

@@ -15,9 +15,6 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** The status and recent history of one member. Guarded by the lock of {@link History}. */
 final class MemberHistory {
@@ -42,14 +40,19 @@ final class MemberHistory {
     final List<Step> steps = new ArrayList<>();
     Status status = Status.NONE;
     Agreement agreement = Agreement.UNKNOWN;
-    @Nullable Instant lastReply;
-    @Nullable Member latest;
+
+    @Nullable
+    Instant lastReply;
+
+    @Nullable
+    Member latest;
 
     /**
      * The member as it was when it last had services. Lets log entries show a service name even
      * after the member has deregistered.
      */
-    @Nullable Member named;
+    @Nullable
+    Member named;
 
     MemberHistory(History history) {
         this.history = history;
@@ -97,10 +100,9 @@ final class MemberHistory {
         } else if (wasLive && after.status() == MemberStatus.DEAD) {
             Instant diedAt = Objects.requireNonNullElse(last.deadAt(), history.now());
             String reason = steps.isEmpty() ? null : steps.get(steps.size() - 1).text();
-            addEvent(
-                    new HistoryEntry(diedAt, HistoryEntry.Kind.DIED, named)
-                            .withEvidence(last.evidence())
-                            .withDetail(reason));
+            addEvent(new HistoryEntry(diedAt, HistoryEntry.Kind.DIED, named)
+                    .withEvidence(last.evidence())
+                    .withDetail(reason));
         } else if (wasLive && after.isUnresponsive() && !before.isUnresponsive()) {
             addEvent(event(HistoryEntry.Kind.SUSPECTED).withEvidence(last.evidence()));
         } else if (before.isUnresponsive() && after.status() == MemberStatus.ALIVE) {
@@ -157,8 +159,7 @@ final class MemberHistory {
         boolean sawServices = sawStart || before != null && before.metadata().isPresent();
         Map<Instance.Key, Instant> instances = instances(before, after, sawServices ? now : null);
         return after.status() == MemberStatus.SUSPECT || after.status() == MemberStatus.DEAD
-                ? new Status(
-                        since, status.evidence(), status.reporters(), status.deadAt(), instances)
+                ? new Status(since, status.evidence(), status.reporters(), status.deadAt(), instances)
                 : new Status(since, null, 0, null, instances);
     }
 
@@ -167,15 +168,11 @@ final class MemberHistory {
      *
      * @param now time of the change, or null if it happened before this node joined
      */
-    private Map<Instance.Key, Instant> instances(
-            @Nullable Member before, Member after, @Nullable Instant now) {
+    private Map<Instance.Key, Instant> instances(@Nullable Member before, Member after, @Nullable Instant now) {
         if (after.metadata().isEmpty() || now == null) {
             return Map.of();
         }
-        var change =
-                ListChange.between(
-                        before == null ? List.<Instance>of() : before.instances(),
-                        after.instances());
+        var change = ListChange.between(before == null ? List.<Instance>of() : before.instances(), after.instances());
         Map<Instance.Key, InstanceStatus> former = new HashMap<>();
         change.before().forEach(it -> former.put(it.key(), it.status()));
         Map<Instance.Key, Instant> changed = new HashMap<>();
@@ -201,14 +198,13 @@ final class MemberHistory {
                 return;
             }
         }
-        Probe probe =
-                new Probe(
-                        TimeUnit.NANOSECONDS.toMillis(report.durationNanos()),
-                        report.attempts(),
-                        report.replyPath(),
-                        names(report.helpers()),
-                        names(report.missingHelpers()),
-                        report.tcp());
+        Probe probe = new Probe(
+                TimeUnit.NANOSECONDS.toMillis(report.durationNanos()),
+                report.attempts(),
+                report.replyPath(),
+                names(report.helpers()),
+                names(report.missingHelpers()),
+                report.tcp());
         Kind kind = report.isAnswered() ? Kind.REPLY : Kind.NO_REPLY;
         addStep(kind, HistoryFormatter.of(probe), probe, null);
     }
@@ -225,11 +221,7 @@ final class MemberHistory {
         FailureEvidence strongest = last == null || last.compareTo(evidence) < 0 ? evidence : last;
         status = new Status(status.since(), strongest, reporters, deadAt, status.instances());
         List<NodeId> by = List.of(suspicion.reporter());
-        addReport(
-                Kind.SUSPECTED,
-                "suspected",
-                by,
-                new Report(names(by), evidence, reporters, deadAt));
+        addReport(Kind.SUSPECTED, "suspected", by, new Report(names(by), evidence, reporters, deadAt));
     }
 
     /** Records that the member was declared dead. Called before its status changes. */
@@ -247,10 +239,9 @@ final class MemberHistory {
 
     /** Adds a history entry such as "suspected by this node and cart-2: no reply". */
     private void addReport(Kind kind, String verb, List<NodeId> by, Report report) {
-        List<String> names =
-                by.stream()
-                        .map(id -> id.equals(history.self) ? "this node" : history.name(id))
-                        .toList();
+        List<String> names = by.stream()
+                .map(id -> id.equals(history.self) ? "this node" : history.name(id))
+                .toList();
         String reason = HistoryFormatter.of(report.evidence());
         addStep(kind, verb + " by " + HistoryFormatter.list(names) + ": " + reason, null, report);
     }
@@ -282,9 +273,7 @@ final class MemberHistory {
     private void addEvent(HistoryEntry event) {
         boolean isOwn = named != null && named.id().address().equals(history.self.address());
         boolean isInLane = latest != null && latest.lane().isPresent();
-        if (!history.isRejoining
-                && !isInLane
-                && (!isOwn || event.kind() == HistoryEntry.Kind.STATUS)) {
+        if (!history.isRejoining && !isInLane && (!isOwn || event.kind() == HistoryEntry.Kind.STATUS)) {
             history.add(event);
         }
     }

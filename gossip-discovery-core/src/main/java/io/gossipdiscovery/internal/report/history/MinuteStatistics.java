@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.report.history;
 import io.gossipdiscovery.internal.report.history.NodeActivity.Minute;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult.ReplyPath;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,9 +1,8 @@
 package io.gossipdiscovery.internal.report.history;
 
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Health, probe and traffic statistics of a node. Immutable.
@@ -30,13 +29,7 @@ public record NodeActivity(
      * @param failed number of probes without any reply
      * @param bytes sent and received
      */
-    public record Minute(
-            int localHealth,
-            int roundTripMicros,
-            int probes,
-            int retried,
-            int failed,
-            long bytes) {}
+    public record Minute(int localHealth, int roundTripMicros, int probes, int retried, int failed, long bytes) {}
 
     /**
      * A host whose packets were dropped.

@@ -1,12 +1,10 @@
 package io.gossipdiscovery.internal.report.history;
 
 import io.gossipdiscovery.model.Address;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a node has seen happen, beyond the present state of its members and its catalog. Immutable.

@@ -4,7 +4,6 @@ import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.internal.report.history.NodeActivity.RejectedSender;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.model.Address;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -20,14 +19,13 @@ final class RejectedSenders {
     private static final Duration REMEMBERED = Duration.ofMinutes(10);
 
     /** Rejection reasons that are not recorded, because they also occur in a healthy cluster. */
-    private static final Set<DropReason> NORMAL =
-            EnumSet.of(
-                    DropReason.OWN_ADDRESS,
-                    DropReason.WRONG_GENERATION,
-                    DropReason.STALE,
-                    DropReason.EMPTY,
-                    DropReason.UNKNOWN_MESSAGE,
-                    DropReason.UNKNOWN_MEMBER);
+    private static final Set<DropReason> NORMAL = EnumSet.of(
+            DropReason.OWN_ADDRESS,
+            DropReason.WRONG_GENERATION,
+            DropReason.STALE,
+            DropReason.EMPTY,
+            DropReason.UNKNOWN_MESSAGE,
+            DropReason.UNKNOWN_MEMBER);
 
     private final Map<Sender, RejectedSender> senders = new LruMap<>(MAX_SENDERS);
 

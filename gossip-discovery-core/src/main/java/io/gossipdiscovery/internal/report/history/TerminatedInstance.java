@@ -5,12 +5,10 @@ import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's record of a service instance that has stopped, crashed or been deregistered. Immutable.
@@ -33,8 +31,7 @@ public record TerminatedInstance(
      * graceful shutdown while the instance was not DRAINING.
      */
     public boolean isCrash() {
-        return (cause == Cause.DIED || cause == Cause.REPLACED)
-                && instance.status() != InstanceStatus.DRAINING;
+        return (cause == Cause.DIED || cause == Cause.REPLACED) && instance.status() != InstanceStatus.DRAINING;
     }
 
     /**
@@ -43,22 +40,15 @@ public record TerminatedInstance(
      *
      * @param ended the terminated instances of the service, oldest first
      */
-    public static List<TerminatedInstance> dead(
-            List<TerminatedInstance> ended, List<CatalogEntry> listed) {
+    public static List<TerminatedInstance> dead(List<TerminatedInstance> ended, List<CatalogEntry> listed) {
         List<TerminatedInstance> dead = new ArrayList<>();
         for (TerminatedInstance it : ended) {
-            dead.removeIf(
-                    earlier ->
-                            !earlier.node.equals(it.node)
-                                    && earlier.sharesAddress(it.node, it.instance));
+            dead.removeIf(earlier -> !earlier.node.equals(it.node) && earlier.sharesAddress(it.node, it.instance));
             if (it.cause == Cause.DIED || it.cause == Cause.REPLACED) {
                 dead.add(it);
             }
         }
-        dead.removeIf(
-                gone ->
-                        listed.stream()
-                                .anyMatch(it -> gone.sharesAddress(it.node(), it.instance())));
+        dead.removeIf(gone -> listed.stream().anyMatch(it -> gone.sharesAddress(it.node(), it.instance())));
         return dead;
     }
 

@@ -11,9 +11,6 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -27,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the service instances that stopped, crashed or were deregistered in the last hour, even
@@ -98,9 +96,7 @@ final class TerminatedInstances {
 
     Copy copy(Instant now) {
         expire(now);
-        return new Copy(
-                List.copyOf(ended.values()),
-                ended.isEmpty() ? List.of() : List.copyOf(running.values()));
+        return new Copy(List.copyOf(ended.values()), ended.isEmpty() ? List.of() : List.copyOf(running.values()));
     }
 
     /**
@@ -122,11 +118,10 @@ final class TerminatedInstances {
             }
             return;
         }
-        boolean isRecorded =
-                before != null
-                        && before.id().equals(after.id())
-                        && before.status() == after.status()
-                        && before.metadata().equals(after.metadata());
+        boolean isRecorded = before != null
+                && before.id().equals(after.id())
+                && before.status() == after.status()
+                && before.metadata().equals(after.metadata());
         if (!isRecorded) {
             stopped(last != null && after.metadata().isEmpty() ? last : after, after, status, now);
         }
@@ -152,9 +147,7 @@ final class TerminatedInstances {
 
     private void registered(@Nullable Member last, Member after, Instant now) {
         running.put(after.id().address(), after);
-        var change =
-                ListChange.between(
-                        last == null ? List.<Instance>of() : last.instances(), after.instances());
+        var change = ListChange.between(last == null ? List.<Instance>of() : last.instances(), after.instances());
         // Remove an instance from the list of stopped instances when it comes back. If the same
         // process registers it again, any status will do. A new process must report it as UP.
         for (Instance it : change.after()) {
@@ -203,12 +196,9 @@ final class TerminatedInstances {
             return;
         }
         Instant stopBegan = now.minus(ONE_STOP);
-        ended.replaceAll(
-                (identity, it) ->
-                        it.node().equals(node) && it.at().isAfter(stopBegan)
-                                ? new TerminatedInstance(
-                                        node, it.instance(), Cause.LEFT, it.at(), null)
-                                : it);
+        ended.replaceAll((identity, it) -> it.node().equals(node) && it.at().isAfter(stopBegan)
+                ? new TerminatedInstance(node, it.instance(), Cause.LEFT, it.at(), null)
+                : it);
         end(node, described.instances(), Cause.LEFT, now, null);
     }
 
@@ -232,24 +222,17 @@ final class TerminatedInstances {
     }
 
     private void end(
-            NodeId node,
-            List<Instance> instances,
-            Cause cause,
-            Instant at,
-            @Nullable FailureEvidence evidence) {
+            NodeId node, List<Instance> instances, Cause cause, Instant at, @Nullable FailureEvidence evidence) {
         if (instances.isEmpty()) {
             return;
         }
         expire(at);
-        List<TerminatedInstance> added =
-                instances.stream()
-                        .map(it -> new TerminatedInstance(node, it, cause, at, evidence))
-                        .filter(it -> !isFailedRestart(it))
-                        .toList();
+        List<TerminatedInstance> added = instances.stream()
+                .map(it -> new TerminatedInstance(node, it, cause, at, evidence))
+                .filter(it -> !isFailedRestart(it))
+                .toList();
         for (TerminatedInstance it : added) {
-            if (it.isCrash()
-                    && (cause == Cause.REPLACED
-                            || evidence == FailureEvidence.CONNECTION_REFUSED)) {
+            if (it.isCrash() && (cause == Cause.REPLACED || evidence == FailureEvidence.CONNECTION_REFUSED)) {
                 crashes.add(it);
                 if (crashes.size() > MAX_INSTANCES) {
                     crashes.remove();
@@ -298,8 +281,7 @@ final class TerminatedInstances {
     private void remove(Identity identity) {
         TerminatedInstance removed = ended.remove(identity);
         if (removed != null) {
-            counts.computeIfPresent(
-                    service(removed), (name, count) -> count == 1 ? null : count - 1);
+            counts.computeIfPresent(service(removed), (name, count) -> count == 1 ? null : count - 1);
         }
     }
 

@@ -6,7 +6,6 @@ import io.gossipdiscovery.internal.balancer.InstanceFault;
 import io.gossipdiscovery.internal.report.metrics.MemberCounts.Served;
 import io.gossipdiscovery.internal.swim.message.Codec;
 import io.gossipdiscovery.model.NodeId;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -87,8 +86,7 @@ public record CallGraph(
 
         static Metrics ofLastMinute(CallSeries series, Instant started, Instant now) {
             long uptime = Duration.between(started, now).toSeconds();
-            int seconds =
-                    uptime > 0 && uptime < CallSeries.MINUTE ? (int) uptime : CallSeries.MINUTE;
+            int seconds = uptime > 0 && uptime < CallSeries.MINUTE ? (int) uptime : CallSeries.MINUTE;
             return of(series.between(0, CallSeries.MINUTE), seconds, series.waiting());
         }
 
@@ -171,20 +169,14 @@ public record CallGraph(
                     Collections.max(startsOf(shown)),
                     Chart.of(shown.scaled(), now),
                     served.parts().stream()
-                            .map(
-                                    it ->
-                                            new ServedMetrics(
-                                                    it.first().version(),
-                                                    Metrics.ofLastMinute(it, now)))
+                            .map(it -> new ServedMetrics(it.first().version(), Metrics.ofLastMinute(it, now)))
                             .toList(),
                     served.members().stream().map(it -> ofInstance(it, now)).toList());
         }
 
         private static ServedMetrics ofInstance(Served it, Instant now) {
             NodeId node = it.member().id();
-            return new ServedMetrics(
-                    node.address().toString(),
-                    Metrics.ofLastMinute(it.series(), node.started(), now));
+            return new ServedMetrics(node.address().toString(), Metrics.ofLastMinute(it.series(), node.started(), now));
         }
     }
 
@@ -207,11 +199,7 @@ public record CallGraph(
      * @param p95Millis the estimated latency, or zero where it is unknown
      */
     public record Chart(
-            Instant start,
-            List<Long> calls,
-            List<Long> errors,
-            List<Long> clientErrors,
-            List<Long> p95Millis) {
+            Instant start, List<Long> calls, List<Long> errors, List<Long> clientErrors, List<Long> p95Millis) {
 
         static Chart of(CallSeries series, Instant now) {
             int oldest = phaseAt(now) + CallSeries.SECONDS - CallSeries.STEP_SECONDS;

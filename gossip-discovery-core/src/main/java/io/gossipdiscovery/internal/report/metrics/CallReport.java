@@ -11,7 +11,6 @@ import io.gossipdiscovery.internal.report.metrics.ServedRequests.Failure;
 import io.gossipdiscovery.internal.report.metrics.ServedRequests.RecentFailures;
 import io.gossipdiscovery.internal.swim.message.Codec;
 import io.gossipdiscovery.internal.swim.message.DropReason;
-
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,8 +44,7 @@ public record CallReport(
     /** A report with a greater duration or count is invalid, so that sums cannot overflow. */
     private static final long MAX_NUMBER = 1L << 44;
 
-    public static final CallReport EMPTY =
-            new CallReport("", List.of(), CallSeries.EMPTY, List.of(), false);
+    public static final CallReport EMPTY = new CallReport("", List.of(), CallSeries.EMPTY, List.of(), false);
 
     /**
      * The calls to one service.
@@ -71,14 +69,7 @@ public record CallReport(
         }
 
         Callee withRouting(String detour, List<Fault> faults, boolean isFallbackUnreachable) {
-            return new Callee(
-                    service,
-                    series,
-                    idleMillis,
-                    latestError,
-                    detour,
-                    faults,
-                    isFallbackUnreachable);
+            return new Callee(service, series, idleMillis, latestError, detour, faults, isFallbackUnreachable);
         }
 
         boolean hasRecentErrors() {
@@ -92,7 +83,9 @@ public record CallReport(
                     Math.min(idleMillis, other.idleMillis),
                     hasRecentErrors() ? latestError : other.latestError,
                     detour.isEmpty() ? other.detour : detour,
-                    Stream.concat(faults.stream(), other.faults.stream()).distinct().toList(),
+                    Stream.concat(faults.stream(), other.faults.stream())
+                            .distinct()
+                            .toList(),
                     isFallbackUnreachable || other.isFallbackUnreachable);
         }
     }
@@ -106,21 +99,19 @@ public record CallReport(
 
     public CallReport readOrWrite(Codec codec) {
         Callee any = new Callee("", CallSeries.EMPTY, 0, Symptom.ERROR);
-        CallReport report =
-                new CallReport(
-                        text(codec, application),
-                        codec.groups(services, any, CallReport::callee),
-                        series(codec, served),
-                        codec.groups(
-                                failures,
-                                new RecentFailures(new Failure("", "", 0, ""), List.of()),
-                                CallReport::failures),
-                        codec.flag(isTruncated));
+        CallReport report = new CallReport(
+                text(codec, application),
+                codec.groups(services, any, CallReport::callee),
+                series(codec, served),
+                codec.groups(failures, new RecentFailures(new Failure("", "", 0, ""), List.of()), CallReport::failures),
+                codec.flag(isTruncated));
         int faults = report.services.stream().mapToInt(it -> it.faults.size()).sum();
         Codec.check(
                 report.services.size() <= MAX_SERVICES
                         && faults <= MAX_FAULTS
-                        && report.failures.stream().mapToInt(it -> it.ages().size()).sum()
+                        && report.failures.stream()
+                                        .mapToInt(it -> it.ages().size())
+                                        .sum()
                                 <= ServedRequests.MAX_FAILURES,
                 DropReason.MALFORMED);
         return report;
@@ -138,11 +129,10 @@ public record CallReport(
                 codec.groups(
                         it.faults,
                         new Fault("", 0, InstanceFault.FAILING_OUTLIER),
-                        (group, fault) ->
-                                new Fault(
-                                        text(group, fault.host),
-                                        group.port(fault.port),
-                                        group.constant(fault.kind, InstanceFault.FAILING_OUTLIER))),
+                        (group, fault) -> new Fault(
+                                text(group, fault.host),
+                                group.port(fault.port),
+                                group.constant(fault.kind, InstanceFault.FAILING_OUTLIER))),
                 codec.flag(it.isFallbackUnreachable));
     }
 
@@ -161,17 +151,16 @@ public record CallReport(
         List<Bucket> buckets = new ArrayList<>();
         long count = codec.varint(series.buckets().size(), MAX_BUCKETS);
         for (int i = 0; i < count; i++) {
-            Bucket it =
-                    codec.isReading() ? new Bucket(0, 0, CallCounts.NONE) : series.buckets().get(i);
+            Bucket it = codec.isReading()
+                    ? new Bucket(0, 0, CallCounts.NONE)
+                    : series.buckets().get(i);
             buckets.add(bucket(codec, it, i == 0 ? 0 : buckets.get(i - 1).toAge()));
         }
         return new CallSeries(buckets, codec.varint(series.lastErrors(), MAX_NUMBER));
     }
 
     private static Bucket bucket(Codec codec, Bucket bucket, int previousAge) {
-        int from =
-                previousAge
-                        + (int) codec.varint(bucket.fromAge() - previousAge, CallSeries.SECONDS);
+        int from = previousAge + (int) codec.varint(bucket.fromAge() - previousAge, CallSeries.SECONDS);
         int to = from + (int) codec.varint(bucket.toAge() - from, CallSeries.STEP_SECONDS);
         CallCounts it = bucket.counts().readOrWrite(codec::count);
         Codec.check(
@@ -191,7 +180,6 @@ public record CallReport(
 
     /** Returns whether a report can carry this text. */
     static boolean isName(String text) {
-        return TextSanitizer.isPrintable(text)
-                && text.getBytes(StandardCharsets.UTF_8).length <= Limits.NAME_BYTES;
+        return TextSanitizer.isPrintable(text) && text.getBytes(StandardCharsets.UTF_8).length <= Limits.NAME_BYTES;
     }
 }

@@ -7,7 +7,6 @@ import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.report.metrics.CallReport.Callee;
 import io.gossipdiscovery.internal.report.metrics.CallReport.Fault;
 import io.gossipdiscovery.internal.swim.message.Codec;
-
 import java.nio.BufferOverflowException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,8 +27,7 @@ import java.util.function.Supplier;
 public final class LocalCalls {
 
     private static final Comparator<Callee> MOST_IMPORTANT_FIRST =
-            Comparator.comparing((Callee it) -> !it.hasRecentErrors())
-                    .thenComparingLong(Callee::idleMillis);
+            Comparator.comparing((Callee it) -> !it.hasRecentErrors()).thenComparingLong(Callee::idleMillis);
 
     private final List<NamedBalancer> balancers;
     private final ServedRequests served = new ServedRequests();
@@ -97,13 +95,8 @@ public final class LocalCalls {
     }
 
     private CallReport report(int phase, long nowNanos) {
-        BiFunction<String, CallWindow, Callee> counted =
-                (service, it) ->
-                        new Callee(
-                                service,
-                                it.series(phase, nowNanos),
-                                it.idleMillis(nowNanos),
-                                it.latestError());
+        BiFunction<String, CallWindow, Callee> counted = (service, it) ->
+                new Callee(service, it.series(phase, nowNanos), it.idleMillis(nowNanos), it.latestError());
         List<Callee> all = new ArrayList<>();
         for (NamedBalancer it : balancers) {
             all.add(withRouting(counted.apply(it.service(), it.balancer().window()), it, nowNanos));
@@ -117,7 +110,8 @@ public final class LocalCalls {
         all.stream()
                 .filter(it -> !it.service().isEmpty() && CallReport.isName(it.service()))
                 .forEach(it -> byService.merge(it.service(), it, Callee::plus));
-        List<Callee> sorted = byService.values().stream().sorted(MOST_IMPORTANT_FIRST).toList();
+        List<Callee> sorted =
+                byService.values().stream().sorted(MOST_IMPORTANT_FIRST).toList();
         List<Callee> kept = withinLimits(sorted);
         return new CallReport(
                 application,
@@ -134,8 +128,7 @@ public final class LocalCalls {
         if (!balancer.window().isInUse(nowNanos)) {
             return calls.withRouting("", List.of(), lacksFallback);
         }
-        String detour =
-                named.hasFallenBack().getAsBoolean() ? Callee.FALLBACK : balancer.failoverSite();
+        String detour = named.hasFallenBack().getAsBoolean() ? Callee.FALLBACK : balancer.failoverSite();
         return calls.withRouting(detour, faults(balancer), lacksFallback);
     }
 

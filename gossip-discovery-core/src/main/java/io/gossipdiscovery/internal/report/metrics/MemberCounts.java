@@ -5,7 +5,6 @@ import io.gossipdiscovery.internal.report.metrics.CallReport.Callee;
 import io.gossipdiscovery.internal.report.metrics.ServedRequests.RecentFailures;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ServiceLane;
-
 import java.util.List;
 
 /** What one member has counted for one service, either as its caller or as its instance. */
@@ -21,8 +20,7 @@ public sealed interface MemberCounts {
     double weight();
 
     /** The calls that a member of an application has made. */
-    record Called(Member member, String application, Callee callee, double weight)
-            implements MemberCounts {
+    record Called(Member member, String application, Callee callee, double weight) implements MemberCounts {
         @Override
         public String service() {
             return callee.service();
@@ -35,12 +33,7 @@ public sealed interface MemberCounts {
     }
 
     /** The requests that a member has served. They count for the first of its services. */
-    record Served(
-            Member member,
-            String service,
-            CallSeries series,
-            List<RecentFailures> failures,
-            double weight)
+    record Served(Member member, String service, CallSeries series, List<RecentFailures> failures, double weight)
             implements MemberCounts {
         public String version() {
             return MemberSample.versionOf(member);

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.report.metrics;
 
 import io.gossipdiscovery.internal.balancer.CallSeries;
 import io.gossipdiscovery.internal.report.Sentences;
-
 import java.util.List;
 import java.util.function.Function;
 
@@ -21,18 +20,13 @@ public record MemberGroup<T extends MemberCounts>(
         CallSeries series = CallSeries.sum(members, T::series, any -> 1);
         boolean isSample = members.stream().anyMatch(it -> it.weight() > 1);
         return new MemberGroup<>(
-                members,
-                series,
-                isSample ? CallSeries.sum(members, T::series, T::weight) : series,
-                List.of());
+                members, series, isSample ? CallSeries.sum(members, T::series, T::weight) : series, List.of());
     }
 
-    static <T extends MemberCounts> MemberGroup<T> dividedBy(
-            Function<T, String> name, List<T> members) {
-        List<MemberGroup<T>> parts =
-                Sentences.byName(members.stream(), name).values().stream()
-                        .map(MemberGroup::of)
-                        .toList();
+    static <T extends MemberCounts> MemberGroup<T> dividedBy(Function<T, String> name, List<T> members) {
+        List<MemberGroup<T>> parts = Sentences.byName(members.stream(), name).values().stream()
+                .map(MemberGroup::of)
+                .toList();
         return new MemberGroup<>(
                 members,
                 CallSeries.sum(parts, MemberGroup::series, any -> 1),

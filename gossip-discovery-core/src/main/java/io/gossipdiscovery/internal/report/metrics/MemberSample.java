@@ -6,7 +6,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -54,46 +53,45 @@ public final class MemberSample {
      *
      * @param isRequired says which members are asked in any case
      */
-    public MemberSample(
-            List<Member> all, Catalog catalog, Predicate<Member> isRequired, Instant now) {
-        List<Member> running =
-                all.stream()
-                        .filter(it -> mayRun(it, catalog))
-                        .sorted(
-                                Comparator.comparing((Member it) -> it.instances().isEmpty())
-                                        .thenComparingLong(it -> it.id().generation()))
-                        .toList();
+    public MemberSample(List<Member> all, Catalog catalog, Predicate<Member> isRequired, Instant now) {
+        List<Member> running = all.stream()
+                .filter(it -> mayRun(it, catalog))
+                .sorted(Comparator.comparing((Member it) -> it.instances().isEmpty())
+                        .thenComparingLong(it -> it.id().generation()))
+                .toList();
         population = running.size();
-        Collection<List<Member>> groups =
-                running.stream().collect(Collectors.groupingBy(it -> Group.of(it, now))).values();
+        Collection<List<Member>> groups = running.stream()
+                .collect(Collectors.groupingBy(it -> Group.of(it, now)))
+                .values();
         Map<NodeId, Integer> turns = new HashMap<>();
         groups.forEach(it -> assignTurns(it, turns));
-        long size =
-                Math.min(
-                        MAX_SIZE,
-                        Math.max(SIZE, turns.values().stream().filter(it -> it < 2).count()));
-        Set<NodeId> chosen =
-                Stream.concat(
-                                running.stream().filter(isRequired),
-                                running.stream()
-                                        .sorted(Comparator.comparing(it -> turns.get(it.id())))
-                                        .limit(size))
-                        .map(Member::id)
-                        .collect(Collectors.toSet());
+        long size = Math.min(
+                MAX_SIZE,
+                Math.max(SIZE, turns.values().stream().filter(it -> it < 2).count()));
+        Set<NodeId> chosen = Stream.concat(
+                        running.stream().filter(isRequired),
+                        running.stream()
+                                .sorted(Comparator.comparing(it -> turns.get(it.id())))
+                                .limit(size))
+                .map(Member::id)
+                .collect(Collectors.toSet());
         members = running.stream().filter(it -> chosen.contains(it.id())).toList();
         for (List<Member> group : groups) {
-            List<NodeId> asked = group.stream().map(Member::id).filter(chosen::contains).toList();
+            List<NodeId> asked =
+                    group.stream().map(Member::id).filter(chosen::contains).toList();
             asked.forEach(it -> weights.put(it, (double) group.size() / asked.size()));
         }
     }
 
     /** Alternates between the oldest and the newest member. Silent members come last. */
     private static void assignTurns(List<Member> oldestFirst, Map<NodeId, Integer> turns) {
-        List<Member> replying = oldestFirst.stream().filter(MemberSample::isReplying).toList();
+        List<Member> replying =
+                oldestFirst.stream().filter(MemberSample::isReplying).toList();
         int turn = 0;
         for (; turn < replying.size(); turn++) {
             turns.put(
-                    replying.get(turn % 2 == 0 ? turn / 2 : replying.size() - 1 - turn / 2).id(),
+                    replying.get(turn % 2 == 0 ? turn / 2 : replying.size() - 1 - turn / 2)
+                            .id(),
                     turn);
         }
         for (Member it : oldestFirst) {
@@ -134,11 +132,7 @@ public final class MemberSample {
     public static Optional<String> serviceOf(Member member) {
         return member.firstInstance()
                 .map(Instance::service)
-                .or(
-                        () ->
-                                member.laneInstances().stream()
-                                        .findFirst()
-                                        .map(it -> member.withLane(it.service())));
+                .or(() -> member.laneInstances().stream().findFirst().map(it -> member.withLane(it.service())));
     }
 
     /** Until a member without a service has responded, it counts as an application of its own. */

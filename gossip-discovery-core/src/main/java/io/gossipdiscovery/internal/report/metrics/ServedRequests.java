@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.report.metrics;
 
 import io.gossipdiscovery.internal.balancer.CallSeries;
 import io.gossipdiscovery.internal.balancer.CallWindow;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -68,8 +67,7 @@ public final class ServedRequests {
 
     /** Remembers a request with a status of 400 or more, which the window has counted. */
     public synchronized void remember(Failure failure, long nowNanos) {
-        Deque<Event> events =
-                failure.status >= 500 ? errors : failure.status == 404 ? notFound : clientErrors;
+        Deque<Event> events = failure.status >= 500 ? errors : failure.status == 404 ? notFound : clientErrors;
         if (events.size() == REMEMBERED) {
             events.removeLast();
         }

@@ -4,15 +4,13 @@ import io.gossipdiscovery.internal.balancer.CallSeries;
 import io.gossipdiscovery.internal.report.Sentences;
 import io.gossipdiscovery.internal.report.metrics.MemberCounts.Called;
 import io.gossipdiscovery.internal.report.metrics.MemberCounts.Served;
-
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * What the callers and the instances of one service have counted. One of the groups may be empty.
  */
-public record ServiceCounts(
-        String service, MemberGroup<Called> callers, MemberGroup<Served> instances) {
+public record ServiceCounts(String service, MemberGroup<Called> callers, MemberGroup<Served> instances) {
 
     /** The two counts of the same requests differ by less than this factor. */
     private static final double SAME_TRAFFIC = 1.1;
@@ -20,16 +18,10 @@ public record ServiceCounts(
     /** Groups counts by their service, in alphabetical order. */
     public static List<ServiceCounts> of(Stream<MemberCounts> all) {
         return Sentences.byName(all, MemberCounts::service).entrySet().stream()
-                .map(
-                        it ->
-                                new ServiceCounts(
-                                        it.getKey(),
-                                        MemberGroup.dividedBy(
-                                                Called::application,
-                                                only(Called.class, it.getValue())),
-                                        MemberGroup.dividedBy(
-                                                Served::version,
-                                                only(Served.class, it.getValue()))))
+                .map(it -> new ServiceCounts(
+                        it.getKey(),
+                        MemberGroup.dividedBy(Called::application, only(Called.class, it.getValue())),
+                        MemberGroup.dividedBy(Served::version, only(Served.class, it.getValue()))))
                 .toList();
     }
 
@@ -42,8 +34,7 @@ public record ServiceCounts(
      * ingress.
      */
     public boolean hasOtherClients() {
-        return callers.members().isEmpty()
-                || lastMinute(instances) > SAME_TRAFFIC * lastMinute(callers);
+        return callers.members().isEmpty() || lastMinute(instances) > SAME_TRAFFIC * lastMinute(callers);
     }
 
     private static long lastMinute(MemberGroup<?> group) {

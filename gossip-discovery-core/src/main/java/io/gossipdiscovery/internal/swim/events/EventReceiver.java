@@ -13,7 +13,6 @@ import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -61,8 +60,7 @@ final class EventReceiver {
      */
     private final Map<NodeId, Long> announcedEnds = new LruMap<>(MAX_PUBLISHERS);
 
-    EventReceiver(
-            SwimContext context, MemberList members, PacketSender sender, Publisher publisher) {
+    EventReceiver(SwimContext context, MemberList members, PacketSender sender, Publisher publisher) {
         this.context = context;
         this.members = members;
         this.sender = sender;
@@ -114,14 +112,10 @@ final class EventReceiver {
      */
     private void handleLateEvents(NodeId from, Message.Events events) {
         TrackedMember member = members.get(from.address());
-        boolean hasLeft =
-                member != null && member.id().equals(from) && member.status() == MemberStatus.LEFT;
+        boolean hasLeft = member != null && member.id().equals(from) && member.status() == MemberStatus.LEFT;
         if (hasLeft
                 && events.firstForReceiver() > 0
-                && skipDropped(
-                        events,
-                        from,
-                        feeds.computeIfAbsent(from, any -> new Feed(events.firstForReceiver())))) {
+                && skipDropped(events, from, feeds.computeIfAbsent(from, any -> new Feed(events.firstForReceiver())))) {
             scheduleReport(from);
         }
     }
@@ -220,15 +214,12 @@ final class EventReceiver {
 
     private void reportEnd(NodeId ended) {
         Feed feed = feeds.get(ended);
-        if (feed == null
-                || feed.next - 1 <= announcedEnds.getOrDefault(ended, 0L)
-                || members.getLive(ended) != null) {
+        if (feed == null || feed.next - 1 <= announcedEnds.getOrDefault(ended, 0L) || members.getLive(ended) != null) {
             // The publisher's last event was already reported, or it is alive again.
             return;
         }
         announcedEnds.put(ended, feed.next - 1);
-        publisher.publish(
-                new Message.PublisherEnded(ended, feed.next - 1, ageMillis(feed.receivedNanos)));
+        publisher.publish(new Message.PublisherEnded(ended, feed.next - 1, ageMillis(feed.receivedNanos)));
     }
 
     /**

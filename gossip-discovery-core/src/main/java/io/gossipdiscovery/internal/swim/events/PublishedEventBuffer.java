@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.swim.events;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.MessageCodec;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +86,9 @@ final class PublishedEventBuffer {
         if (droppedNanos >= nanos) {
             return 1;
         }
-        long earlier = entries.values().stream().filter(it -> it.publishedNanos < nanos).count();
+        long earlier = entries.values().stream()
+                .filter(it -> it.publishedNanos < nanos)
+                .count();
         return oldest() + earlier;
     }
 
@@ -108,6 +109,5 @@ final class PublishedEventBuffer {
         return items;
     }
 
-    private record Entry(
-            Message.EventItem item, int bytes, long publishedNanos, long bytesBefore) {}
+    private record Entry(Message.EventItem item, int bytes, long publishedNanos, long bytesBefore) {}
 }

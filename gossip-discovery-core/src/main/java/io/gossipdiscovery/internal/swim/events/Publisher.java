@@ -13,7 +13,6 @@ import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.internal.swim.runtime.TokenBucket;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,9 +83,7 @@ public final class Publisher {
         this.context = context;
         this.members = members;
         this.sender = sender;
-        this.byteLimit =
-                new TokenBucket(
-                        context.timers(), BYTES_PER_SECOND, BYTES_PER_SECOND, BYTES_PER_SECOND);
+        this.byteLimit = new TokenBucket(context.timers(), BYTES_PER_SECOND, BYTES_PER_SECOND, BYTES_PER_SECOND);
     }
 
     /** Publishes an event and returns its number. */
@@ -209,10 +206,7 @@ public final class Publisher {
         }
         if (receiver.start == 0) {
             long ageNanos = TimeUnit.MILLISECONDS.toNanos(request.ageMillis());
-            receiver.start =
-                    request.next() > 0
-                            ? request.next()
-                            : events.firstSince(receiver.addedNanos - ageNanos);
+            receiver.start = request.next() > 0 ? request.next() : events.firstSince(receiver.addedNanos - ageNanos);
         }
         long next = Math.max(request.next(), receiver.start);
         lastConfirmed = Math.max(lastConfirmed, request.next() - 1);
@@ -253,8 +247,7 @@ public final class Publisher {
                 sendNext(member, receiver);
                 packets++;
             }
-            long nextNanos =
-                    receiver.takesMore() ? context.now() + ROUND_NANOS : receiver.pollNanos;
+            long nextNanos = receiver.takesMore() ? context.now() + ROUND_NANOS : receiver.pollNanos;
             nextRoundNanos = Math.min(nextRoundNanos, nextNanos);
         }
         if (nextRoundNanos != Long.MAX_VALUE) {
@@ -277,8 +270,7 @@ public final class Publisher {
         long first = Math.max(receiver.sent + 1, events.oldest());
         boolean isTcp = receiver.usesTcp || events.latest() - first >= MAX_BY_UDP;
         List<Message.EventItem> items = events.from(first, isTcp ? TCP_ROOM : sender.udpRoom());
-        boolean isLarge =
-                items.size() == 1 && MessageCodec.maxBytes(items.get(0)) > sender.udpRoom();
+        boolean isLarge = items.size() == 1 && MessageCodec.maxBytes(items.get(0)) > sender.udpRoom();
         receiver.sent = first + items.size() - 1;
         send(isTcp || isLarge, to, receiver, first, mustConfirm, items);
     }
@@ -292,17 +284,10 @@ public final class Publisher {
             List<Message.EventItem> items) {
         if (mustConfirm) {
             long patienceNanos = CONFIRM_NANOS << Math.min(receiver.polls, MAX_BACKOFF);
-            receiver.pollNanos =
-                    context.now() + sender.roundTrips().timeoutNanos(to, patienceNanos);
+            receiver.pollNanos = context.now() + sender.roundTrips().timeoutNanos(to, patienceNanos);
         }
         Message message =
-                new Message.Events(
-                        receiver.start,
-                        events.oldest(),
-                        events.latest(),
-                        first,
-                        mustConfirm,
-                        items);
+                new Message.Events(receiver.start, events.oldest(), events.latest(), first, mustConfirm, items);
         TransportKind transport = isTcp ? TransportKind.TCP : TransportKind.UDP;
         byteLimit.spend(sender.sendAlone(transport, to.id(), message));
     }

@@ -11,7 +11,6 @@ import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -110,8 +109,7 @@ public final class QueryExchange {
     private boolean hasEnded(NodeId id) {
         TrackedMember member = members.get(id.address());
         return member != null
-                && (member.id().generation() > id.generation()
-                        || member.id().equals(id) && member.hasEnded());
+                && (member.id().generation() > id.generation() || member.id().equals(id) && member.hasEnded());
     }
 
     /**
@@ -134,8 +132,7 @@ public final class QueryExchange {
     void handleResponse(NodeId from, Message.QueryResponse response) {
         Asked asking = asked.get(response.sequence());
         if (asking != null && asking.missing.remove(from)) {
-            context.listeners()
-                    .notify(l -> l.responseReceived(response.sequence(), from, response.payload()));
+            context.listeners().notify(l -> l.responseReceived(response.sequence(), from, response.payload()));
             if (isComplete(asking)) {
                 end(asking);
             }

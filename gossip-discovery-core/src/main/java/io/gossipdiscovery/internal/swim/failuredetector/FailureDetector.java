@@ -134,8 +134,7 @@ public final class FailureDetector {
     }
 
     /** Schedules the timeout of a new suspicion, or reschedules it after a further report. */
-    private void suspicionChanged(
-            TrackedMember suspect, Suspicion suspicion, Rumor.Suspect report) {
+    private void suspicionChanged(TrackedMember suspect, Suspicion suspicion, Rumor.Suspect report) {
         boolean isOurs = report.reporter().equals(members.self().id());
         if (isOurs && suspicion.reporterCount() == 1) {
             suspicion.stretch(localHealth.stretchFactor());
@@ -191,8 +190,7 @@ public final class FailureDetector {
                 suspicion.retractFrozen();
             }
             boolean isFrozen = suspicion.evidence() == FailureEvidence.FROZEN;
-            membership.declareDead(
-                    suspect, isFrozen ? FailureEvidence.FROZEN : FailureEvidence.NO_REPLY);
+            membership.declareDead(suspect, isFrozen ? FailureEvidence.FROZEN : FailureEvidence.NO_REPLY);
         } else {
             long probeNanos = prober.timeoutNanos(suspect) * context.config().get(PROBE_ATTEMPTS);
             long timeoutNanos = context.config().nanos(PROBE_TIMEOUT);

@@ -14,7 +14,6 @@ import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.HashMap;
 import java.util.Map;
 
@@ -42,9 +41,8 @@ final class IndirectProbes {
 
     /** Pings the target. Rejects the request if the requester or the target is unknown. */
     void handleRequest(Packet packet, Message.PingRequest asked) {
-        boolean isKnown =
-                members.getLive(packet.sender()) != null
-                        && members.get(asked.target().address()) != null;
+        boolean isKnown = members.getLive(packet.sender()) != null
+                && members.get(asked.target().address()) != null;
         if (!isKnown || requests.size() >= CAPACITY) {
             DropReason reason = isKnown ? DropReason.CAPACITY : DropReason.UNKNOWN_MEMBER;
             context.reject(packet.from(), reason);

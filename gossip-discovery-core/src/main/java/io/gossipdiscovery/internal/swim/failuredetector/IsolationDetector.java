@@ -8,7 +8,6 @@ import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -57,8 +56,7 @@ final class IsolationDetector {
      */
     boolean mayBeIsolated(long sinceNanos) {
         boolean isSilent = failedProbes + inconclusiveProbes > 1 && !hasAnswerSince(sinceNanos);
-        boolean isUndecided =
-                failedProbes == FAILED_PROBES - 1 || failedProbes < FAILED_PROBES && isSilent;
+        boolean isUndecided = failedProbes == FAILED_PROBES - 1 || failedProbes < FAILED_PROBES && isSilent;
         return isIsolated || isUndecided && members.clusterSize() >= MIN_CLUSTER_SIZE;
     }
 
@@ -79,12 +77,9 @@ final class IsolationDetector {
         failedProbes++;
         // Enter isolation only at the moment when the count reaches the threshold. With >=, the
         // next failed probe would restart an isolation that had just timed out.
-        if (failedProbes == FAILED_PROBES
-                && members.clusterSize() >= MIN_CLUSTER_SIZE
-                && !isIsolated) {
+        if (failedProbes == FAILED_PROBES && members.clusterSize() >= MIN_CLUSTER_SIZE && !isIsolated) {
             set(true);
-            context.timers()
-                    .set(timeout, context.config().nanos(ISOLATION_TIMEOUT), () -> set(false));
+            context.timers().set(timeout, context.config().nanos(ISOLATION_TIMEOUT), () -> set(false));
         }
         endIfAnswered();
     }
@@ -113,6 +108,8 @@ final class IsolationDetector {
     }
 
     private long aliveCount() {
-        return members.live().stream().filter(m -> m.status() == MemberStatus.ALIVE).count();
+        return members.live().stream()
+                .filter(m -> m.status() == MemberStatus.ALIVE)
+                .count();
     }
 }

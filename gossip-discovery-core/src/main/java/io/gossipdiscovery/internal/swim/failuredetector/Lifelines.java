@@ -10,7 +10,6 @@ import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -146,13 +145,11 @@ final class Lifelines {
      */
     private List<TrackedMember> neighbours(boolean isAfter) {
         long own = members.self().ringPosition();
-        Comparator<TrackedMember> byDistance =
-                Comparator.comparingLong(
-                        member -> {
-                            long distance = member.ringPosition() - own;
-                            // Adding MIN_VALUE sorts the distances as unsigned numbers.
-                            return (isAfter ? distance : -distance) + Long.MIN_VALUE;
-                        });
+        Comparator<TrackedMember> byDistance = Comparator.comparingLong(member -> {
+            long distance = member.ringPosition() - own;
+            // Adding MIN_VALUE sorts the distances as unsigned numbers.
+            return (isAfter ? distance : -distance) + Long.MIN_VALUE;
+        });
         List<TrackedMember> nearest = new ArrayList<>();
         while (nearest.size() < Math.min(count, members.live().size())) {
             members.live().stream()

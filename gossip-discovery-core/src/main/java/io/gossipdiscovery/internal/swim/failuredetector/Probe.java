@@ -11,13 +11,11 @@ import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The state of one running probe. */
 final class Probe {
@@ -47,7 +45,8 @@ final class Probe {
     long tcpSentNanos = Timers.NEVER;
 
     /** What happened to the last TCP connection, or null if there was none. */
-    @Nullable TcpAnswer tcp;
+    @Nullable
+    TcpAnswer tcp;
 
     /**
      * If the target refuses a TCP connection, it may still be alive, so the probe waits for a UDP
@@ -67,9 +66,7 @@ final class Probe {
      * the case if it has ever replied, or if it accepted or refused this probe's TCP connection.
      */
     boolean targetExists() {
-        return member.contact().hasAnswered
-                || tcp == TcpAnswer.ACCEPTED
-                || tcp == TcpAnswer.REFUSED;
+        return member.contact().hasAnswered || tcp == TcpAnswer.ACCEPTED || tcp == TcpAnswer.REFUSED;
     }
 
     /**
@@ -77,8 +74,7 @@ final class Probe {
      * so, the fault is probably the target's and not this node's.
      */
     boolean isConfirmedByHelpers() {
-        return !nacks.isEmpty()
-                && silentHelpers.stream().noneMatch(h -> h.status() == MemberStatus.ALIVE);
+        return !nacks.isEmpty() && silentHelpers.stream().noneMatch(h -> h.status() == MemberStatus.ALIVE);
     }
 
     /**

@@ -3,13 +3,11 @@ package io.gossipdiscovery.internal.swim.failuredetector;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the next member to probe by iterating over a list that is reshuffled after each pass. New
@@ -50,7 +48,8 @@ final class ProbeOrder {
     }
 
     /** Returns the next live member, or null if there is none. */
-    @Nullable TrackedMember next() {
+    @Nullable
+    TrackedMember next() {
         for (int left = round.size() - next + members.live().size(); left > 0; left--) {
             if (next == round.size()) {
                 startRound();

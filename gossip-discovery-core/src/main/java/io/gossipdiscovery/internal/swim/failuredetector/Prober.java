@@ -22,7 +22,6 @@ import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.HashMap;
 import java.util.Map;
 
@@ -148,10 +147,9 @@ final class Prober {
      * node is unhealthy or busy, or if measured round trips are slow.
      */
     long timeoutNanos(TrackedMember member) {
-        long ownNanos =
-                Math.max(
-                        localHealth.stretch(config.nanos(PROBE_TIMEOUT)),
-                        context.timers().busyNanos());
+        long ownNanos = Math.max(
+                localHealth.stretch(config.nanos(PROBE_TIMEOUT)),
+                context.timers().busyNanos());
         return sender.roundTrips().timeoutNanos(member, ownNanos);
     }
 
@@ -169,22 +167,18 @@ final class Prober {
     /** Asks some peers to ping this node, which shows whether they can reach its address. */
     void askForPing() {
         for (TrackedMember helper :
-                members.sample(
-                        Math.max(1, config.get(PROBE_HELPERS)),
-                        it -> it.status() == MemberStatus.ALIVE)) {
+                members.sample(Math.max(1, config.get(PROBE_HELPERS)), it -> it.status() == MemberStatus.ALIVE)) {
             sender.send(
                     TransportKind.UDP,
                     helper.id(),
-                    new Message.PingRequest(context.random().nextLong(), members.self().id()));
+                    new Message.PingRequest(
+                            context.random().nextLong(), members.self().id()));
         }
     }
 
     private void askHelpers(Probe probe) {
-        for (TrackedMember helper :
-                members.sample(
-                        config.get(PROBE_HELPERS),
-                        member ->
-                                member != probe.member && member.status() == MemberStatus.ALIVE)) {
+        for (TrackedMember helper : members.sample(
+                config.get(PROBE_HELPERS), member -> member != probe.member && member.status() == MemberStatus.ALIVE)) {
             Message request = new Message.PingRequest(probe.sequence, probe.target);
             sender.send(TransportKind.UDP, helper.id(), request);
             if (!probe.nacks.contains(helper.id())) {
@@ -202,8 +196,7 @@ final class Prober {
             unprovenFailedNanos = context.now();
         }
         NodeId self = members.self().id();
-        membership.merge(
-                new Rumor.Suspect(probe.target, probe.member.incarnation(), self, evidence), true);
+        membership.merge(new Rumor.Suspect(probe.target, probe.member.incarnation(), self, evidence), true);
         // Every failure except a refused connection is a sign that this node may be cut off. Even
         // FROZEN (the target accepts connections but does not reply) is such a sign, because all
         // peers look frozen if this node's inbound traffic is blocked.
@@ -220,8 +213,7 @@ final class Prober {
      * target has never replied while other members do, the target is the more likely cause.
      */
     private boolean mayBeOwnFault(Probe probe) {
-        return probe.targetExists()
-                || !isolation.hasAnswerSince(probe.startNanos - config.nanos(PROBE_INTERVAL));
+        return probe.targetExists() || !isolation.hasAnswerSince(probe.startNanos - config.nanos(PROBE_INTERVAL));
     }
 
     /**
@@ -300,9 +292,7 @@ final class Prober {
     void tcpRefused(Address address) {
         TrackedMember member = members.get(address);
         Probe probe = member == null ? null : byTarget.get(member.id());
-        if (probe == null
-                || !probe.member.contact().hasAcceptedTcp
-                || probe.tcp == TcpAnswer.REFUSED) {
+        if (probe == null || !probe.member.contact().hasAcceptedTcp || probe.tcp == TcpAnswer.REFUSED) {
             return;
         }
         probe.tcp = TcpAnswer.REFUSED;
@@ -311,8 +301,7 @@ final class Prober {
         // refusal took one round trip to arrive; wait at least twice as long for the reply.
         boolean wasTried = probe.tcpSentNanos != Timers.NEVER;
         long roundTripNanos = wasTried ? context.now() - probe.tcpSentNanos : 0;
-        waitForUdpReply(
-                probe, Math.max(minRefusalWaitNanos(), localHealth.stretch(2 * roundTripNanos)));
+        waitForUdpReply(probe, Math.max(minRefusalWaitNanos(), localHealth.stretch(2 * roundTripNanos)));
         pingByUdp(probe);
     }
 
@@ -333,9 +322,7 @@ final class Prober {
             waitForUdpReply(probe, nanos);
             members.sample(
                             NEEDED_ANSWERS,
-                            member ->
-                                    member.status() == MemberStatus.ALIVE
-                                            && !byTarget.containsKey(member.id()))
+                            member -> member.status() == MemberStatus.ALIVE && !byTarget.containsKey(member.id()))
                     .forEach(this::probe);
         }
     }
@@ -363,8 +350,7 @@ final class Prober {
      * restarted since the probe began, or this node is leaving.
      */
     private boolean isObsolete(Probe probe) {
-        return membership.localMember().isLeaving()
-                || members.getLive(probe.target) != probe.member;
+        return membership.localMember().isLeaving() || members.getLive(probe.target) != probe.member;
     }
 
     private void end(Probe probe) {

@@ -11,12 +11,10 @@ import io.gossipdiscovery.internal.swim.runtime.TransportFault;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects that only one of UDP and TCP works between this node and a member. Probes succeed in both
@@ -114,8 +112,7 @@ final class TransportCheck {
     private void countFailure(TrackedMember member) {
         boolean isTcp = checked == TransportKind.TCP;
         TransportKind other = isTcp ? TransportKind.UDP : TransportKind.TCP;
-        if (member.contact().traffic(other).receivedNanos >= startedNanos
-                && ++failures == FAILURES) {
+        if (member.contact().traffic(other).receivedNanos >= startedNanos && ++failures == FAILURES) {
             NodeId self = membership.members().self().id();
             report(
                     isTcp && !hasReceivedTcp(member)
@@ -147,10 +144,7 @@ final class TransportCheck {
     /** Records a TCP ping, so that the member is checked if it does not answer. */
     void pingSent(TrackedMember member) {
         member.contact().traffic(TransportKind.TCP).unansweredNanos = context.now();
-        pinged.removeIf(
-                it ->
-                        membership.members().get(it.address()) != it
-                                || !isUnanswered(it, TransportKind.TCP, 0));
+        pinged.removeIf(it -> membership.members().get(it.address()) != it || !isUnanswered(it, TransportKind.TCP, 0));
         pinged.add(member);
     }
 
@@ -162,16 +156,13 @@ final class TransportCheck {
     private @Nullable TrackedMember udpTarget() {
         TrackedMember member = answeredIndirectly;
         answeredIndirectly = null;
-        return member != null && isUnanswered(member, TransportKind.UDP, 0)
-                ? aliveAt(member.address())
-                : null;
+        return member != null && isUnanswered(member, TransportKind.UDP, 0) ? aliveAt(member.address()) : null;
     }
 
     private @Nullable TrackedMember tcpTarget() {
         Address recipient = sender.takeLargeTcpRecipient();
         for (TrackedMember member : pinged) {
-            if (isUnanswered(member, TransportKind.TCP, INTERVAL_NANOS)
-                    && aliveAt(member.address()) == member) {
+            if (isUnanswered(member, TransportKind.TCP, INTERVAL_NANOS) && aliveAt(member.address()) == member) {
                 return member;
             }
         }

@@ -19,10 +19,8 @@ import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Spreads new rumors at regular intervals, and is idle when there are none. What happens in each
@@ -89,11 +87,10 @@ public final class Gossiper {
             return;
         }
         isUrgent |= isSelf && change.isRefutation();
-        Rumor news =
-                change.cause() instanceof Rumor.MetadataVersion
-                                && change.member().metadata() != null
-                        ? sender.metadataForUdp(change.member(), versionBefore(change))
-                        : change.cause();
+        Rumor news = change.cause() instanceof Rumor.MetadataVersion
+                        && change.member().metadata() != null
+                ? sender.metadataForUdp(change.member(), versionBefore(change))
+                : change.cause();
         sender.queue().add(news);
         if (config.get(DISSEMINATION_MODE) != DisseminationMode.PULL) {
             startRoundWithin(config.nanos(EAGER_DELAY));
@@ -135,13 +132,11 @@ public final class Gossiper {
      * gossiped.
      */
     private boolean isOwnRefusalReport(Rumor news) {
-        return isReportedHere(news)
-                && ((Rumor.StatusRumor) news).evidence() == FailureEvidence.CONNECTION_REFUSED;
+        return isReportedHere(news) && ((Rumor.StatusRumor) news).evidence() == FailureEvidence.CONNECTION_REFUSED;
     }
 
     private boolean isReportedHere(Rumor news) {
-        return news instanceof Rumor.StatusRumor status
-                && members.self().id().equals(status.reporter());
+        return news instanceof Rumor.StatusRumor status && members.self().id().equals(status.reporter());
     }
 
     /**
@@ -150,13 +145,11 @@ public final class Gossiper {
      */
     private void announce(Rumor news) {
         boolean isComplete = members.live().size() <= MAX_DIRECT;
-        List<TrackedMember> receivers =
-                members.sample(isComplete ? MAX_DIRECT : MAX_DIRECT / 2, any -> true);
+        List<TrackedMember> receivers = members.sample(isComplete ? MAX_DIRECT : MAX_DIRECT / 2, any -> true);
         Message message = isComplete ? new Message.Announcement() : new Message.Gossip();
         send(receivers, message, news);
         if (isComplete && receivers.size() > config.get(FAN_OUT)) {
-            context.timers()
-                    .schedule(config.nanos(EAGER_DELAY), () -> send(receivers, message, news));
+            context.timers().schedule(config.nanos(EAGER_DELAY), () -> send(receivers, message, news));
         }
     }
 
@@ -173,9 +166,7 @@ public final class Gossiper {
      */
     public void peerHashReceived(long viewHash) {
         hasDifferentView = viewHash != members.viewHash();
-        if (hasDifferentView
-                && config.get(DISSEMINATION_MODE) == DisseminationMode.PULL
-                && !isLeaving) {
+        if (hasDifferentView && config.get(DISSEMINATION_MODE) == DisseminationMode.PULL && !isLeaving) {
             startRoundWithin(config.nanos(DISSEMINATION_INTERVAL));
         }
     }
@@ -220,8 +211,7 @@ public final class Gossiper {
         startRoundWithin(config.nanos(DISSEMINATION_INTERVAL));
         boolean isPullOnly = config.get(DISSEMINATION_MODE) == DisseminationMode.PULL;
         boolean mustPull = config.get(DISSEMINATION_MODE) != DisseminationMode.PUSH;
-        for (TrackedMember member :
-                members.sample(isPullOnly ? 1 : config.get(FAN_OUT), any -> true)) {
+        for (TrackedMember member : members.sample(isPullOnly ? 1 : config.get(FAN_OUT), any -> true)) {
             if (mustPull) {
                 Message pull = new Message.Pull(members.viewHash());
                 sender.send(TransportKind.UDP, member.id(), pull); // carries rumors, too

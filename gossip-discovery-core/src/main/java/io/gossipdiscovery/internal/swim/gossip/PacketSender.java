@@ -20,13 +20,11 @@ import io.gossipdiscovery.internal.swim.runtime.TokenBucket;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds and sends packets, filling spare room with queued rumors (updates about members). If this
@@ -139,10 +137,7 @@ public final class PacketSender {
     /** Answers a packet. A UDP answer goes back to where the packet came from. */
     public void reply(Packet request, Message message) {
         NodeId to = request.sender();
-        send(
-                request.transport(),
-                replyAddress(request),
-                begin(writer(request.transport()), to, message));
+        send(request.transport(), replyAddress(request), begin(writer(request.transport()), to, message));
     }
 
     /**
@@ -212,8 +207,7 @@ public final class PacketSender {
     /** Answers a node that has no wire version in common with this one. */
     public void sendVersionNotice(Packet request) {
         PacketWriter packet = writer(request.transport());
-        packet.begin(
-                header(WireVersions.NONE, request.sender().generation()), new Message.Unknown());
+        packet.begin(header(WireVersions.NONE, request.sender().generation()), new Message.Unknown());
         send(request.transport(), replyAddress(request), packet);
     }
 
@@ -239,8 +233,7 @@ public final class PacketSender {
      *
      * @param includeSelf whether to add this node's status and metadata
      */
-    public void sendSyncRequest(
-            TransportKind transport, NodeId to, Message.SyncRequest request, boolean includeSelf) {
+    public void sendSyncRequest(TransportKind transport, NodeId to, Message.SyncRequest request, boolean includeSelf) {
         PacketWriter packet = writer(transport);
         packet.begin(header(to), request);
         if (includeSelf) {
@@ -255,7 +248,8 @@ public final class PacketSender {
      * when the member's process ends, so this node notices a crash at once.
      */
     public void openLifeline(NodeId to) {
-        ByteBuffer packet = begin(tcp, to, ping(to, context.random().nextLong())).finish();
+        ByteBuffer packet =
+                begin(tcp, to, ping(to, context.random().nextLong())).finish();
         byteLimit.spend(packet.remaining());
         context.outbox().openLifeline(to.address(), packet);
     }
@@ -296,12 +290,7 @@ public final class PacketSender {
      *
      * @return the number of bytes sent
      */
-    public long sendRumors(
-            TransportKind transport,
-            NodeId to,
-            Message message,
-            List<byte[]> rumors,
-            int maxPackets) {
+    public long sendRumors(TransportKind transport, NodeId to, Message message, List<byte[]> rumors, int maxPackets) {
         PacketWriter packet = writer(transport);
         long bytes = 0;
         int packets = 0;
@@ -339,11 +328,10 @@ public final class PacketSender {
      * @return the number of bytes sent
      */
     public long sendSuspicions(TransportKind transport, NodeId to) {
-        List<byte[]> rumors =
-                members.live().stream()
-                        .filter(member -> member.status() == MemberStatus.SUSPECT)
-                        .map(member -> RumorCodec.encode(member.statusRumor(context.now())))
-                        .toList();
+        List<byte[]> rumors = members.live().stream()
+                .filter(member -> member.status() == MemberStatus.SUSPECT)
+                .map(member -> RumorCodec.encode(member.statusRumor(context.now())))
+                .toList();
         return sendRumors(transport, to, new Message.Gossip(), rumors, 1);
     }
 
@@ -358,8 +346,7 @@ public final class PacketSender {
     }
 
     private Packet.Header header(int version, long targetGeneration) {
-        return new Packet.Header(
-                version, context.wireVersions(), members.self().id(), targetGeneration);
+        return new Packet.Header(version, context.wireVersions(), members.self().id(), targetGeneration);
     }
 
     private PacketWriter begin(PacketWriter packet, NodeId to, Message message) {
@@ -377,8 +364,7 @@ public final class PacketSender {
     private void addRumors(PacketWriter packet, @Nullable TrackedMember target) {
         boolean isIncluded = addStatusOfTarget(packet, target);
         if (target != null && target.isLive()) {
-            int copies =
-                    (int) Math.ceil(Math.log(members.clusterSize())) + config.get(EXTRA_COPIES);
+            int copies = (int) Math.ceil(Math.log(members.clusterSize())) + config.get(EXTRA_COPIES);
             int lastingCopies = copies + config.get(EXTRA_COPIES);
             queue.fill(packet, copies, lastingCopies, isIncluded ? target.address() : null);
         } else {

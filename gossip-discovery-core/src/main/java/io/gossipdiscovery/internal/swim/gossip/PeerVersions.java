@@ -6,7 +6,6 @@ import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.Map;
 
 /**

@@ -13,14 +13,12 @@ import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Visibility;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out which members have this node's latest metadata. Each ping and ack says which version
@@ -91,11 +89,10 @@ public final class PropagationTracker {
     public void await(long waitId, double fraction, long timeoutNanos) {
         Wait wait = new Wait(waitId, fraction, membership.localMember().latestVersion());
         Visibility visibility = visibility(wait);
-        boolean mustWait =
-                !membership.localMember().isLeaving()
-                        && waits.size() < MAX_WAITS
-                        && timeoutNanos > 0
-                        && !visibility.reaches(fraction);
+        boolean mustWait = !membership.localMember().isLeaving()
+                && waits.size() < MAX_WAITS
+                && timeoutNanos > 0
+                && !visibility.reaches(fraction);
         if (!mustWait) {
             context.listeners().notify(l -> l.visibilityWaitEnded(waitId, visibility));
             return;
@@ -169,10 +166,9 @@ public final class PropagationTracker {
         startRoundIn(ROUND_NANOS);
         // Choose the version of this node's metadata that members must confirm. Cap it at the last
         // published version, because no member can have an update that the rate limit still delays.
-        long version =
-                Math.min(
-                        waits.stream().mapToLong(Wait::neededVersion).max().orElse(0),
-                        members.self().metadataVersion());
+        long version = Math.min(
+                waits.stream().mapToLong(Wait::neededVersion).max().orElse(0),
+                members.self().metadataVersion());
         int share = members.live().size() / ROUNDS_FOR_ALL;
         members.live().stream()
                 .filter(member -> receiver(member.id()).version < version)
@@ -197,8 +193,7 @@ public final class PropagationTracker {
         Receiver receiver = receiver(member.id());
         int backoff = Math.min(Math.max(0, receiver.pings - PROMPT_PINGS), MAX_BACKOFF);
         long pauseNanos = context.config().nanos(PROBE_TIMEOUT) / 2 << backoff;
-        return context.now() - receiver.askedNanos
-                >= sender.roundTrips().timeoutNanos(member, pauseNanos);
+        return context.now() - receiver.askedNanos >= sender.roundTrips().timeoutNanos(member, pauseNanos);
     }
 
     private void endCompletedWaits() {

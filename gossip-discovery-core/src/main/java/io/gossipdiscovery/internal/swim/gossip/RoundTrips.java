@@ -8,7 +8,6 @@ import io.gossipdiscovery.internal.swim.membership.PeerObservations;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -122,9 +121,7 @@ public final class RoundTrips {
         Arrays.setAll(sorted, i -> recent.get(i).nanos);
         Arrays.sort(sorted);
         int ignored = Math.min(IGNORED_SLOWEST, sorted.length / 2);
-        return sorted.length == 0
-                ? minNanos
-                : timeoutFor(sorted[sorted.length - 1 - ignored], minNanos);
+        return sorted.length == 0 ? minNanos : timeoutFor(sorted[sorted.length - 1 - ignored], minNanos);
     }
 
     /**

@@ -5,14 +5,12 @@ import io.gossipdiscovery.internal.swim.message.PacketWriter;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.model.Address;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rumors that are still to be sent, each a limited number of times (SWIM 4.1). Status rumors go
@@ -118,8 +116,7 @@ final class RumorQueue {
         private Entry(Rumor rumor, long sequence) {
             this.key = new Key(rumor.about().address(), rumor instanceof Rumor.StatusRumor);
             this.isShortLived =
-                    rumor instanceof Rumor.Suspect
-                            || rumor instanceof Rumor.Alive alive && alive.incarnation() > 1;
+                    rumor instanceof Rumor.Suspect || rumor instanceof Rumor.Alive alive && alive.incarnation() > 1;
             this.bytes = RumorCodec.encode(rumor);
             this.sequence = sequence;
         }

@@ -8,7 +8,6 @@ import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
-
 import java.util.Collections;
 import java.util.List;
 
@@ -47,8 +46,7 @@ final class FlapDetector {
         FlapHistory history = member.flapHistory;
         if (history != null) {
             List<String> applications = applicationsOf(member);
-            if (!applications.isEmpty()
-                    && Collections.disjoint(applications, history.applications())) {
+            if (!applications.isEmpty() && Collections.disjoint(applications, history.applications())) {
                 clearFlapHistory(member);
             }
         }
@@ -57,10 +55,9 @@ final class FlapDetector {
     private boolean isComeback(TrackedMember member, Rumor.StatusRumor rumor) {
         boolean isRestart = rumor.about().generation() > member.id.generation();
         Suspicion suspicion = member.suspicion;
-        boolean endsPause =
-                rumor.status() == MemberStatus.ALIVE
-                        && suspicion != null
-                        && suspicion.showsPause(members.self().id());
+        boolean endsPause = rumor.status() == MemberStatus.ALIVE
+                && suspicion != null
+                && suspicion.showsPause(members.self().id());
         return member.status == MemberStatus.DEAD || isRestart && member.isLive() || endsPause;
     }
 
@@ -79,9 +76,7 @@ final class FlapDetector {
             applications = before.applications();
         }
         cancelFlapExpiry(member);
-        Timers.Timer end =
-                context.timers()
-                        .schedule(FlapHistory.STEADY_NANOS, () -> expireFlapHistory(member));
+        Timers.Timer end = context.timers().schedule(FlapHistory.STEADY_NANOS, () -> expireFlapHistory(member));
         member.flapHistory = new FlapHistory(returns, limit, applications, end);
     }
 

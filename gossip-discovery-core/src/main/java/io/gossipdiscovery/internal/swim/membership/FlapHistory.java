@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.swim.membership;
 
 import io.gossipdiscovery.internal.swim.runtime.Timers;
-
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 

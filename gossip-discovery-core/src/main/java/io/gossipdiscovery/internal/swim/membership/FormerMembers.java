@@ -6,7 +6,6 @@ import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -37,8 +37,7 @@ final class JoinBurstDetector {
     /** Records a join. Called when this node first receives a member's metadata. */
     void memberArrived(int clusterSize) {
         if (arrivals.waitNanos(1) > 0) {
-            endNanos =
-                    timers.now() + Math.min(MAX_NANOS, MIN_NANOS + NANOS_PER_MEMBER * clusterSize);
+            endNanos = timers.now() + Math.min(MAX_NANOS, MIN_NANOS + NANOS_PER_MEMBER * clusterSize);
         }
         arrivals.spend(1);
     }

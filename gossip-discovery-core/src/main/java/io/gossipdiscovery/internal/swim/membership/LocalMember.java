@@ -14,11 +14,9 @@ import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.internal.swim.runtime.TokenBucket;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Publishes this node's own status and metadata. Refutes wrong rumors about this node. */
 public final class LocalMember {
@@ -68,9 +66,7 @@ public final class LocalMember {
         this.members = members;
         this.self = members.self();
         this.reachability = new OwnAddressMonitor(context);
-        this.changeLimit =
-                new TokenBucket(
-                        context.timers(), CHANGES_PER_SECOND, CHANGE_BURST, URGENT_CHANGE_BURST);
+        this.changeLimit = new TokenBucket(context.timers(), CHANGES_PER_SECOND, CHANGE_BURST, URGENT_CHANGE_BURST);
     }
 
     /** Adds this node to its own list and gossips its first records. */
@@ -134,14 +130,10 @@ public final class LocalMember {
     public void leave() {
         if (!isLeaving()) {
             Rumor.Left left = new Rumor.Left(self.id, self.incarnation, 0);
-            members.update(
-                    self,
-                    left,
-                    true,
-                    () -> {
-                        self.status = MemberStatus.LEFT;
-                        self.diedOrLeftNanos = context.now();
-                    });
+            members.update(self, left, true, () -> {
+                self.status = MemberStatus.LEFT;
+                self.diedOrLeftNanos = context.now();
+            });
         }
     }
 
@@ -161,8 +153,7 @@ public final class LocalMember {
         if (isLeaving() || !rumor.about().equals(self.id)) {
             return;
         }
-        boolean mustRefute =
-                rumor.compareTo(self.id.generation(), self.incarnation, self.status) > 0;
+        boolean mustRefute = rumor.compareTo(self.id.generation(), self.incarnation, self.status) > 0;
         Rumor.StatusRumor waiting = unrefuted;
         if (mustRefute && waiting == null && !reachability.mayRefute()) {
             return;
@@ -170,8 +161,7 @@ public final class LocalMember {
         // Peers send no application events to a node that they consider dead. So tell the
         // application that it may have missed events, even if this node has already refuted the
         // rumor of its death.
-        if (rumor instanceof Rumor.Dead
-                && (mustRefute ? waiting == null : rumor.incarnation() > deadIncarnation)) {
+        if (rumor instanceof Rumor.Dead && (mustRefute ? waiting == null : rumor.incarnation() > deadIncarnation)) {
             members.rejoinHandler().ended();
             deadIncarnation = rumor.incarnation();
         }
@@ -282,16 +272,12 @@ public final class LocalMember {
         long step = 1 + context.random().nextInt(MAX_GENERATION_STEP - 1);
         NodeId after = new NodeId(before.address(), above + step);
         MemberMetadata metadata = metadata().withVersion(1);
-        members.update(
-                self,
-                new Rumor.Alive(after, 1),
-                true,
-                () -> {
-                    self.id = after;
-                    self.incarnation = 1;
-                    deadIncarnation = -1;
-                    store(metadata);
-                });
+        members.update(self, new Rumor.Alive(after, 1), true, () -> {
+            self.id = after;
+            self.incarnation = 1;
+            deadIncarnation = -1;
+            store(metadata);
+        });
         context.listeners().notify(l -> l.generationChanged(before, after));
         gossipMetadata();
     }

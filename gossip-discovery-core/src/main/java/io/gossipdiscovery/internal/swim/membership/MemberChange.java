@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.swim.membership;
 
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
-
 import org.jspecify.annotations.Nullable;
 
 /**

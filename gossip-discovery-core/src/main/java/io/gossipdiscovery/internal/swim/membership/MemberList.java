@@ -6,9 +6,6 @@ import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,6 +16,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All members that this node knows, itself included. Records each change, so that {@code Swim} can

@@ -11,10 +11,8 @@ import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Merges rumors into the member list (SWIM 4.2). Conflicts are decided by generation (raised on
@@ -97,11 +95,9 @@ public final class Membership {
             add(received, mustGossip);
             return;
         }
-        Rumor.StatusRumor rumor =
-                received instanceof Rumor.Dead dead && isTooEarly(dead, member)
-                        ? new Rumor.Suspect(
-                                dead.about(), dead.incarnation(), dead.reporter(), dead.evidence())
-                        : received;
+        Rumor.StatusRumor rumor = received instanceof Rumor.Dead dead && isTooEarly(dead, member)
+                ? new Rumor.Suspect(dead.about(), dead.incarnation(), dead.reporter(), dead.evidence())
+                : received;
         int order = rumor.compareTo(member.id.generation(), member.incarnation, member.status);
         if (order > 0) {
             notifyIfDead(rumor);
@@ -173,19 +169,13 @@ public final class Membership {
         Rumor cause = new Rumor.MetadataVersion(member.id, metadata.version());
         int heapBytes = MetadataLimit.heapBytes(member, metadata, context.hints());
         if (metadataLimit.hasRoom(member, heapBytes)) {
-            members.update(
-                    member,
-                    cause,
-                    mustGossip,
-                    () -> {
-                        member.setMetadata(metadata, heapBytes);
-                        flapDetector.afterMetadataChange(member);
-                    });
+            members.update(member, cause, mustGossip, () -> {
+                member.setMetadata(metadata, heapBytes);
+                flapDetector.afterMetadataChange(member);
+            });
         } else {
             reject(cause, DropReason.METADATA_LIMIT);
-            metadataLimit.refuse(
-                    member,
-                    new MetadataLimit.Refused(metadata.version(), metadata.hash(), heapBytes));
+            metadataLimit.refuse(member, new MetadataLimit.Refused(metadata.version(), metadata.hash(), heapBytes));
         }
     }
 
@@ -231,13 +221,8 @@ public final class Membership {
     }
 
     private void declareDead(
-            TrackedMember member,
-            NodeId reporter,
-            FailureEvidence evidence,
-            @Nullable NodeId secondReporter) {
-        Rumor.Dead dead =
-                new Rumor.Dead(
-                        member.id, member.incarnation, reporter, 0, evidence, secondReporter);
+            TrackedMember member, NodeId reporter, FailureEvidence evidence, @Nullable NodeId secondReporter) {
+        Rumor.Dead dead = new Rumor.Dead(member.id, member.incarnation, reporter, 0, evidence, secondReporter);
         context.listeners().notify(l -> l.memberDeclaredDead(dead, true));
         replace(member, dead, true);
     }
@@ -285,8 +270,7 @@ public final class Membership {
             return;
         }
         notifyIfDead(rumor);
-        TrackedMember member =
-                new TrackedMember(rumor.about(), rumor.status(), rumor.incarnation());
+        TrackedMember member = new TrackedMember(rumor.about(), rumor.status(), rumor.incarnation());
         startStatus(member, rumor, config.nanos(FORGET_AFTER));
         lastChangeNanos = context.now();
         members.add(member, rumor, mustGossip && isWorthGossiping(rumor));
@@ -298,23 +282,19 @@ public final class Membership {
         // suspicion to members that the suspect itself cannot reach.
         boolean isRefutation = member.suspicion != null && rumor.status() == MemberStatus.ALIVE;
         lastChangeNanos = context.now();
-        members.update(
-                member,
-                rumor,
-                (mustGossip || isRefutation) && isWorthGossiping(rumor),
-                () -> {
-                    flapDetector.beforeStatusChange(member, rumor);
-                    endStatus(member);
-                    if (!member.id.equals(rumor.about())) {
-                        member.restart(rumor.about());
-                    }
-                    member.status = rumor.status();
-                    member.incarnation = rumor.incarnation();
-                    // A member is removed from the list after it has been dead for forgetAfter. The
-                    // rumor says how long ago the member died. Cap that time, so that the member is
-                    // not removed at once, which would let an outdated ALIVE rumor add it again.
-                    startStatus(member, rumor, config.nanos(FORGET_AFTER) / 2);
-                });
+        members.update(member, rumor, (mustGossip || isRefutation) && isWorthGossiping(rumor), () -> {
+            flapDetector.beforeStatusChange(member, rumor);
+            endStatus(member);
+            if (!member.id.equals(rumor.about())) {
+                member.restart(rumor.about());
+            }
+            member.status = rumor.status();
+            member.incarnation = rumor.incarnation();
+            // A member is removed from the list after it has been dead for forgetAfter. The
+            // rumor says how long ago the member died. Cap that time, so that the member is
+            // not removed at once, which would let an outdated ALIVE rumor add it again.
+            startStatus(member, rumor, config.nanos(FORGET_AFTER) / 2);
+        });
     }
 
     private void notifyIfDead(Rumor.StatusRumor received) {
@@ -344,11 +324,8 @@ public final class Membership {
             long ageNanos = Math.min(rumor.ageSeconds(), maxAgeSeconds) * NANOS_PER_SECOND;
             member.diedOrLeftNanos = context.now() - ageNanos;
             long memoryNanos =
-                    isIrrefutable(rumor)
-                            ? IRREFUTABLE_SECONDS * NANOS_PER_SECOND
-                            : config.nanos(FORGET_AFTER);
-            member.forgetTimer =
-                    context.timers().schedule(memoryNanos - ageNanos, () -> forget(member));
+                    isIrrefutable(rumor) ? IRREFUTABLE_SECONDS * NANOS_PER_SECOND : config.nanos(FORGET_AFTER);
+            member.forgetTimer = context.timers().schedule(memoryNanos - ageNanos, () -> forget(member));
         }
     }
 

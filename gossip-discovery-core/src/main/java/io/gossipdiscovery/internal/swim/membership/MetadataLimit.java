@@ -5,7 +5,6 @@ import io.gossipdiscovery.internal.swim.message.MetadataRecord;
 import io.gossipdiscovery.internal.swim.runtime.RecordHints;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
-
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,14 +4,12 @@ import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.RecordKey;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers which of one member's records have changed lately. With it, this node can send a delta
@@ -50,8 +48,8 @@ final class MetadataLog {
     private Rumor.@Nullable MetadataDelta lastDelta;
 
     void add(long base, List<MemberMetadata.Difference> changes) {
-        steps.addFirst(
-                new Step(base, changes.stream().map(MemberMetadata.Difference::key).toList()));
+        steps.addFirst(new Step(
+                base, changes.stream().map(MemberMetadata.Difference::key).toList()));
         while (steps.size() > MAX_STEPS
                 || steps.stream().mapToInt(step -> step.keys.size()).sum() > MAX_KEYS) {
             steps.removeLast();

@@ -4,7 +4,6 @@ import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
 
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.model.Address;
-
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -46,8 +45,9 @@ public final class OwnAddressMonitor {
     public void pingReceived(Address sender) {
         pingedNanos = context.now();
         if (!pingedBy.contains(sender)) {
-            pingedBy =
-                    Stream.concat(Stream.of(sender), pingedBy.stream()).limit(MAX_SENDERS).toList();
+            pingedBy = Stream.concat(Stream.of(sender), pingedBy.stream())
+                    .limit(MAX_SENDERS)
+                    .toList();
         }
         refutations = 0;
         set(true);

@@ -3,10 +3,8 @@ package io.gossipdiscovery.internal.swim.membership;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What this node has observed itself when exchanging packets with a member, such as the time of the
@@ -58,8 +56,7 @@ public final class PeerObservations {
         public long receivedNanos = Timers.NEVER;
 
         MemberTraffic.Ages ages(long nowNanos) {
-            return new MemberTraffic.Ages(
-                    age(unansweredNanos, nowNanos), age(receivedNanos, nowNanos));
+            return new MemberTraffic.Ages(age(unansweredNanos, nowNanos), age(receivedNanos, nowNanos));
         }
 
         private static @Nullable Duration age(long nanos, long nowNanos) {

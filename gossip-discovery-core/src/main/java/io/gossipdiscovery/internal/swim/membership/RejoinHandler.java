@@ -11,11 +11,9 @@ import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.LinkedHashSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the return of this node after it has lost contact with the cluster. The node cannot know

@@ -10,7 +10,6 @@ import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -93,8 +92,7 @@ public final class Suspicion {
      */
     boolean confirm(Rumor.Suspect report) {
         boolean isNewEvidence = addEvidence(report);
-        boolean isNewReporter =
-                reporters.size() <= expectedConfirmations && !has(reporters, report.reporter());
+        boolean isNewReporter = reporters.size() <= expectedConfirmations && !has(reporters, report.reporter());
         if (isNewReporter) {
             reporters.add(report.reporter());
         }
@@ -102,14 +100,12 @@ public final class Suspicion {
     }
 
     private boolean addEvidence(Rumor.Suspect report) {
-        boolean isNew =
-                switch (report.evidence()) {
-                    case NO_REPLY -> false;
-                    case FROZEN -> !isFrozen;
-                    case CONNECTION_REFUSED ->
-                            refusedReporters.size() < REFUSALS_FOR_PROOF
-                                    && !isRefusedReporter(report.reporter());
-                };
+        boolean isNew = switch (report.evidence()) {
+            case NO_REPLY -> false;
+            case FROZEN -> !isFrozen;
+            case CONNECTION_REFUSED ->
+                refusedReporters.size() < REFUSALS_FOR_PROOF && !isRefusedReporter(report.reporter());
+        };
         isFrozen |= report.evidence() == FailureEvidence.FROZEN;
         if (isNew && report.evidence() == FailureEvidence.CONNECTION_REFUSED) {
             refusedReporters.add(report.reporter());
@@ -175,11 +171,7 @@ public final class Suspicion {
         return startNanos
                 + (isFrozen
                         ? Math.max(maximumNanos, config.nanos(FROZEN_TIMEOUT))
-                        : timeoutNanos(
-                                reporters.size() - 1,
-                                expectedConfirmations,
-                                minimumNanos,
-                                maximumNanos));
+                        : timeoutNanos(reporters.size() - 1, expectedConfirmations, minimumNanos, maximumNanos));
     }
 
     /**

@@ -12,11 +12,9 @@ import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Arrays;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What this node knows about one member. Only this package changes its status, metadata and id,
@@ -28,7 +26,8 @@ public final class TrackedMember {
     long incarnation;
 
     /** Reporters and deadline of the current suspicion, or null if the member is not SUSPECT. */
-    @Nullable Suspicion suspicion;
+    @Nullable
+    Suspicion suspicion;
 
     /** The rumor that declared the member dead, or null if it is not DEAD. */
     Rumor.@Nullable Dead death;
@@ -47,7 +46,8 @@ public final class TrackedMember {
      * unstable member can be marked as flapping. Null if none of this happened, or if counting is
      * turned off.
      */
-    @Nullable FlapHistory flapHistory;
+    @Nullable
+    FlapHistory flapHistory;
 
     /** Index in {@link MemberList#live}, or -1 if the member is not in that list. */
     int liveIndex = -1;
@@ -56,7 +56,8 @@ public final class TrackedMember {
     MetadataLimit.@Nullable Refused refused;
 
     /** Cached result of {@link #snapshot}, or null after a change. */
-    @Nullable MemberSnapshot snapshot;
+    @Nullable
+    MemberSnapshot snapshot;
 
     private @Nullable MemberMetadata metadata;
 
@@ -106,8 +107,7 @@ public final class TrackedMember {
 
     /** Returns whether the process is known to have ended: it has left, or refuses connections. */
     public boolean hasEnded() {
-        return status == MemberStatus.LEFT
-                || death != null && death.evidence() == FailureEvidence.CONNECTION_REFUSED;
+        return status == MemberStatus.LEFT || death != null && death.evidence() == FailureEvidence.CONNECTION_REFUSED;
     }
 
     public long incarnation() {
@@ -218,8 +218,7 @@ public final class TrackedMember {
      * full metadata.
      */
     public Rumor.@Nullable MetadataDelta deltaFrom(long base) {
-        Rumor.MetadataDelta delta =
-                log == null || metadata == null ? null : log.deltaFrom(base, id, metadata);
+        Rumor.MetadataDelta delta = log == null || metadata == null ? null : log.deltaFrom(base, id, metadata);
         return delta != null && delta.contentBytes() < metadataBytes() / 2 ? delta : null;
     }
 
@@ -237,10 +236,9 @@ public final class TrackedMember {
      * Applies a delta and returns the resulting metadata, or null if the delta is outdated or does
      * not match the local copy.
      */
-    @Nullable MemberMetadata apply(Rumor.MetadataDelta delta) {
-        if (metadata == null
-                || deltaBase() < Math.max(1, delta.base())
-                || delta.version() <= metadataVersion()) {
+    @Nullable
+    MemberMetadata apply(Rumor.MetadataDelta delta) {
+        if (metadata == null || deltaBase() < Math.max(1, delta.base()) || delta.version() <= metadataVersion()) {
             return null;
         }
         MemberMetadata result = metadata.apply(delta);
@@ -252,20 +250,13 @@ public final class TrackedMember {
     public Rumor.StatusRumor statusRumor(long nowNanos) {
         // Round the age up, so that passing the rumor on never extends the time for which a dead
         // member is remembered.
-        long ageSeconds =
-                (nowNanos - diedOrLeftNanos + Membership.NANOS_PER_SECOND - 1)
-                        / Membership.NANOS_PER_SECOND;
+        long ageSeconds = (nowNanos - diedOrLeftNanos + Membership.NANOS_PER_SECOND - 1) / Membership.NANOS_PER_SECOND;
         if (suspicion != null) {
             return suspicion.rumor(id, incarnation);
         }
         if (death != null) {
             return new Rumor.Dead(
-                    id,
-                    incarnation,
-                    death.reporter(),
-                    ageSeconds,
-                    death.evidence(),
-                    death.secondReporter());
+                    id, incarnation, death.reporter(), ageSeconds, death.evidence(), death.secondReporter());
         }
         return status == MemberStatus.LEFT
                 ? new Rumor.Left(id, incarnation, ageSeconds)
@@ -275,16 +266,14 @@ public final class TrackedMember {
     public MemberSnapshot snapshot() {
         if (snapshot == null) {
             boolean isFlapping = flapHistory != null && flapHistory.isFlapping();
-            snapshot =
-                    new MemberSnapshot(
-                            id,
-                            status,
-                            incarnation,
-                            metadata,
-                            isFlapping,
-                            suspicion != null && suspicion.isCredible,
-                            death != null
-                                    && death.evidence() != FailureEvidence.CONNECTION_REFUSED);
+            snapshot = new MemberSnapshot(
+                    id,
+                    status,
+                    incarnation,
+                    metadata,
+                    isFlapping,
+                    suspicion != null && suspicion.isCredible,
+                    death != null && death.evidence() != FailureEvidence.CONNECTION_REFUSED);
         }
         return snapshot;
     }
@@ -325,9 +314,7 @@ public final class TrackedMember {
     }
 
     void setMetadata(MemberMetadata next, int heapBytes) {
-        if (metadata == null
-                || metadata.size() <= MetadataLog.SMALL_BYTES
-                || metadata.version() >= next.version()) {
+        if (metadata == null || metadata.size() <= MetadataLog.SMALL_BYTES || metadata.version() >= next.version()) {
             log = null;
         } else {
             log = log != null ? log : new MetadataLog();

@@ -3,9 +3,6 @@ package io.gossipdiscovery.internal.swim.message;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.BufferOverflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes values to a buffer, or reads them from it. When writing, each method returns its argument.
@@ -228,9 +226,7 @@ public final class Codec {
     public String text(String value, int maxBytes) {
         byte[] copy = bytes(value.getBytes(StandardCharsets.UTF_8), maxBytes);
         String text = new String(copy, StandardCharsets.UTF_8); // invalid bytes become U+FFFD
-        boolean isValid =
-                text.indexOf('\uFFFD') < 0
-                        || Arrays.equals(copy, text.getBytes(StandardCharsets.UTF_8));
+        boolean isValid = text.indexOf('\uFFFD') < 0 || Arrays.equals(copy, text.getBytes(StandardCharsets.UTF_8));
         check(isValid, DropReason.MALFORMED);
         return text;
     }
@@ -280,9 +276,7 @@ public final class Codec {
 
     public Address address(Address value) {
         byte family = int8(value.isV4() ? WireFormat.FAMILY_V4 : WireFormat.FAMILY_V6);
-        check(
-                family == WireFormat.FAMILY_V4 || family == WireFormat.FAMILY_V6,
-                DropReason.MALFORMED);
+        check(family == WireFormat.FAMILY_V4 || family == WireFormat.FAMILY_V6, DropReason.MALFORMED);
         boolean isV4 = family == WireFormat.FAMILY_V4;
         long high = isV4 ? 0 : int64(value.high());
         long low = isV4 ? int32((int) value.low()) : int64(value.low());

@@ -2,9 +2,6 @@ package io.gossipdiscovery.internal.swim.message;
 
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,6 +9,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One version of a member's records, together with the wire versions that the member speaks.
@@ -24,8 +22,7 @@ public final class MemberMetadata {
     /** The size of the wire versions, which precede the records. */
     public static final int HEADER_BYTES = 2;
 
-    private static final Comparator<MetadataRecord> BY_KEY =
-            Comparator.comparing(MetadataRecord::key);
+    private static final Comparator<MetadataRecord> BY_KEY = Comparator.comparing(MetadataRecord::key);
 
     /**
      * A record that was added, replaced or removed.
@@ -34,7 +31,9 @@ public final class MemberMetadata {
      * @param after null if the record was removed
      */
     public record Difference(
-            RecordKey key, @Nullable MetadataRecord before, @Nullable MetadataRecord after) {}
+            RecordKey key,
+            @Nullable MetadataRecord before,
+            @Nullable MetadataRecord after) {}
 
     private final long version;
     private final WireVersions wireVersions;
@@ -112,7 +111,8 @@ public final class MemberMetadata {
         List<Rumor.RecordUpdate> updates = new ArrayList<>();
         for (RecordKey key : changed) {
             int index = indexOf(records, key);
-            updates.add(new Rumor.RecordUpdate(key, index < 0 ? null : records.get(index).value()));
+            updates.add(new Rumor.RecordUpdate(
+                    key, index < 0 ? null : records.get(index).value()));
         }
         return new Rumor.MetadataDelta(owner, base, version, hash, updates);
     }
@@ -145,8 +145,7 @@ public final class MemberMetadata {
     }
 
     private static int indexOf(List<MetadataRecord> records, RecordKey key) {
-        return Collections.binarySearch(
-                records, new MetadataRecord(key, new byte[0], null), BY_KEY);
+        return Collections.binarySearch(records, new MetadataRecord(key, new byte[0], null), BY_KEY);
     }
 
     /**
@@ -168,8 +167,7 @@ public final class MemberMetadata {
                 changes.add(new Difference(after.key(), before, after));
             }
         }
-        old.subList(next, old.size())
-                .forEach(it -> changes.add(new Difference(it.key(), it, null)));
+        old.subList(next, old.size()).forEach(it -> changes.add(new Difference(it.key(), it, null)));
         return changes;
     }
 

@@ -2,11 +2,9 @@ package io.gossipdiscovery.internal.swim.message;
 
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a packet asks or answers. Rumors can accompany any message. Below, capital letters are
@@ -54,8 +52,7 @@ public sealed interface Message {
 
         @Override
         public Message readOrWrite(Codec codec) {
-            return new Ping(
-                    codec.int64(sequence), codec.int64(viewHash), codec.varint(knownVersion));
+            return new Ping(codec.int64(sequence), codec.int64(viewHash), codec.varint(knownVersion));
         }
     }
 
@@ -79,8 +76,7 @@ public sealed interface Message {
 
         @Override
         public Message readOrWrite(Codec codec) {
-            return new Ack(
-                    codec.int64(sequence), codec.int64(viewHash), codec.varint(knownVersion));
+            return new Ack(codec.int64(sequence), codec.int64(viewHash), codec.varint(knownVersion));
         }
     }
 
@@ -121,8 +117,7 @@ public sealed interface Message {
      * @param isUdpOnly asks for an answer by UDP, as TCP seems to be blocked
      * @param bucketHashes hash of the live members in each bucket; the size is a power of two
      */
-    record SyncRequest(long salt, long metadataCount, boolean isUdpOnly, List<Short> bucketHashes)
-            implements Message {
+    record SyncRequest(long salt, long metadataCount, boolean isUdpOnly, List<Short> bucketHashes) implements Message {
         public SyncRequest {
             bucketHashes = List.copyOf(bucketHashes);
             int bits = Integer.numberOfTrailingZeros(bucketHashes.size());
@@ -174,9 +169,7 @@ public sealed interface Message {
         @Override
         public Message readOrWrite(Codec codec) {
             return new SyncReply(
-                    codec.int64(salt),
-                    codec.int8(bucketBits),
-                    BitSet.valueOf(codec.content(buckets.toByteArray())));
+                    codec.int64(salt), codec.int8(bucketBits), BitSet.valueOf(codec.content(buckets.toByteArray())));
         }
     }
 
@@ -194,8 +187,7 @@ public sealed interface Message {
         @Override
         public Message readOrWrite(Codec codec) {
             return new MetadataRequest(
-                    codec.list(owners, Codec.ANY_NODE, codec::node),
-                    codec.list(bases, 0L, codec::varint));
+                    codec.list(owners, Codec.ANY_NODE, codec::node), codec.list(bases, 0L, codec::varint));
         }
     }
 
@@ -253,8 +245,7 @@ public sealed interface Message {
 
         @Override
         public Message readOrWrite(Codec codec) {
-            return new ReadResponse(
-                    codec.int32(part), codec.flag(isLast), codec.bytes(content, MAX_BYTES));
+            return new ReadResponse(codec.int32(part), codec.flag(isLast), codec.bytes(content, MAX_BYTES));
         }
     }
 
@@ -283,12 +274,7 @@ public sealed interface Message {
      * @param mustConfirm whether the receiver has to answer with an {@link EventRequest}
      */
     record Events(
-            long firstForReceiver,
-            long oldest,
-            long latest,
-            long first,
-            boolean mustConfirm,
-            List<EventItem> items)
+            long firstForReceiver, long oldest, long latest, long first, boolean mustConfirm, List<EventItem> items)
             implements Message {
         public Events {
             items = List.copyOf(items);
@@ -345,8 +331,7 @@ public sealed interface Message {
     record PublisherEnded(NodeId publisher, long latest, long ageMillis) implements EventItem {
         @Override
         public EventItem readOrWrite(Codec codec) {
-            return new PublisherEnded(
-                    codec.node(publisher), codec.counter(latest), codec.varint(ageMillis));
+            return new PublisherEnded(codec.node(publisher), codec.counter(latest), codec.varint(ageMillis));
         }
     }
 
@@ -383,8 +368,7 @@ public sealed interface Message {
     record QueryResponse(long sequence, byte @Nullable [] payload) implements Message {
         @Override
         public Message readOrWrite(Codec codec) {
-            return new QueryResponse(
-                    codec.int64(sequence), codec.payload(payload, Limits.PAYLOAD_BYTES));
+            return new QueryResponse(codec.int64(sequence), codec.payload(payload, Limits.PAYLOAD_BYTES));
         }
     }
 }

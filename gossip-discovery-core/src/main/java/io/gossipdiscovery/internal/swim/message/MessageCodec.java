@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.swim.message;
 
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.swim.message.Message.EventItem;
-
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
@@ -14,37 +13,34 @@ public final class MessageCodec {
      * One prototype of each message type, for {@link Codec#oneOf}. The position determines the
      * type's tag on the wire, so new types must be added at the end.
      */
-    private static final List<Message> KINDS =
-            List.of(
-                    new Message.Ping(0, 0, 0),
-                    new Message.PingRequest(0, Codec.ANY_NODE),
-                    new Message.Ack(0, 0, 0),
-                    new Message.Nack(0),
-                    new Message.Gossip(),
-                    new Message.Announcement(),
-                    new Message.MetadataRequest(List.of()),
-                    new Message.Replaced(0, 0),
-                    new Message.SyncRequest(0, 0, false, Collections.nCopies(64, (short) 0)),
-                    new Message.SyncReply(0, WireFormat.MIN_BUCKET_BITS, new BitSet()),
-                    new Message.Pull(0),
-                    new Message.Unreachable("", 0),
-                    new Message.ViewRequest(),
-                    new Message.View(0, false),
-                    new Message.ReadRequest(new byte[0]),
-                    new Message.ReadResponse(0, false, new byte[0]),
-                    new Message.Events(0, 0, 0, 0, false, List.of()),
-                    new Message.EventRequest(0, 0),
-                    new Message.Query(0, "name", new byte[0]),
-                    new Message.QueryResponse(0, null));
+    private static final List<Message> KINDS = List.of(
+            new Message.Ping(0, 0, 0),
+            new Message.PingRequest(0, Codec.ANY_NODE),
+            new Message.Ack(0, 0, 0),
+            new Message.Nack(0),
+            new Message.Gossip(),
+            new Message.Announcement(),
+            new Message.MetadataRequest(List.of()),
+            new Message.Replaced(0, 0),
+            new Message.SyncRequest(0, 0, false, Collections.nCopies(64, (short) 0)),
+            new Message.SyncReply(0, WireFormat.MIN_BUCKET_BITS, new BitSet()),
+            new Message.Pull(0),
+            new Message.Unreachable("", 0),
+            new Message.ViewRequest(),
+            new Message.View(0, false),
+            new Message.ReadRequest(new byte[0]),
+            new Message.ReadResponse(0, false, new byte[0]),
+            new Message.Events(0, 0, 0, 0, false, List.of()),
+            new Message.EventRequest(0, 0),
+            new Message.Query(0, "name", new byte[0]),
+            new Message.QueryResponse(0, null));
 
     /**
      * One prototype of each {@link EventItem} type, for {@link Codec#oneOf}. The position
      * determines the type's tag on the wire, so new types must be added at the end.
      */
     private static final List<EventItem> ITEM_KINDS =
-            List.of(
-                    new Message.Published("name", new byte[0]),
-                    new Message.PublisherEnded(Codec.ANY_NODE, 0, 0));
+            List.of(new Message.Published("name", new byte[0]), new Message.PublisherEnded(Codec.ANY_NODE, 0, 0));
 
     /**
      * An upper bound for the encoded size of an {@link EventItem}, in bytes. It covers a type tag,
@@ -73,8 +69,7 @@ public final class MessageCodec {
     }
 
     static Message readOrWrite(Codec codec, Message message) {
-        return Objects.requireNonNullElseGet(
-                codec.oneOf(KINDS, message, Message::readOrWrite), Message.Unknown::new);
+        return Objects.requireNonNullElseGet(codec.oneOf(KINDS, message, Message::readOrWrite), Message.Unknown::new);
     }
 
     static List<EventItem> readOrWriteItems(Codec codec, List<EventItem> items) {
@@ -82,8 +77,6 @@ public final class MessageCodec {
         return codec.list(
                 items,
                 unknown,
-                item ->
-                        Objects.requireNonNullElse(
-                                codec.oneOf(ITEM_KINDS, item, EventItem::readOrWrite), unknown));
+                item -> Objects.requireNonNullElse(codec.oneOf(ITEM_KINDS, item, EventItem::readOrWrite), unknown));
     }
 }

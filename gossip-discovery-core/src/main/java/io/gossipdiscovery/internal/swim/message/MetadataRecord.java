@@ -1,10 +1,8 @@
 package io.gossipdiscovery.internal.swim.message;
 
 import io.gossipdiscovery.internal.common.Hashes;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One fact that a member announces, as bytes that the protocol stores and passes on without reading

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.swim.message;
 
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.List;
 
 /**
@@ -10,8 +9,7 @@ import java.util.List;
  *
  * @param from the source address; behind NAT this differs from the sender's own address
  */
-public record Packet(
-        TransportKind transport, Address from, Header header, Message message, List<Rumor> rumors) {
+public record Packet(TransportKind transport, Address from, Header header, Message message, List<Rumor> rumors) {
 
     /**
      * The part of a packet that all wire versions can read.

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.swim.message;
 
 import io.gossipdiscovery.model.Address;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

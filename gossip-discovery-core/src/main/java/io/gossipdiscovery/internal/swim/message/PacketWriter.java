@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.swim.message;
 
 import io.gossipdiscovery.model.NodeId;
-
 import java.nio.BufferOverflowException;
 import java.nio.ByteBuffer;
 

@@ -3,10 +3,8 @@ package io.gossipdiscovery.internal.swim.message;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A statement about a member that nodes pass on. Any node may send a {@link StatusRumor}. Only the
@@ -58,9 +56,7 @@ public sealed interface Rumor {
             if (about().generation() != generation) {
                 return Long.compare(about().generation(), generation);
             }
-            return incarnation() != incarnation
-                    ? Long.compare(incarnation(), incarnation)
-                    : status().compareTo(status);
+            return incarnation() != incarnation ? Long.compare(incarnation(), incarnation) : status().compareTo(status);
         }
     }
 
@@ -81,8 +77,7 @@ public sealed interface Rumor {
      * A rumor that a member may have failed, because it did not answer a probe by the node {@code
      * reporter}.
      */
-    record Suspect(NodeId about, long incarnation, NodeId reporter, FailureEvidence evidence)
-            implements StatusRumor {
+    record Suspect(NodeId about, long incarnation, NodeId reporter, FailureEvidence evidence) implements StatusRumor {
 
         @Override
         public MemberStatus status() {
@@ -156,9 +151,7 @@ public sealed interface Rumor {
         @Override
         public Rumor readOrWrite(Codec codec) {
             return new Metadata(
-                    codec.node(about),
-                    codec.varint(version),
-                    codec.bytes(content, Limits.NODE_METADATA_BYTES));
+                    codec.node(about), codec.varint(version), codec.bytes(content, Limits.NODE_METADATA_BYTES));
         }
     }
 
@@ -180,8 +173,7 @@ public sealed interface Rumor {
      *
      * @param hash the {@linkplain MemberMetadata#hash hash} of the metadata after the changes
      */
-    record MetadataDelta(
-            NodeId about, long base, long version, long hash, List<RecordUpdate> updates)
+    record MetadataDelta(NodeId about, long base, long version, long hash, List<RecordUpdate> updates)
             implements MetadataRumor {
 
         /** Returns the number of bytes that the updates take up in a packet. */
@@ -215,8 +207,7 @@ public sealed interface Rumor {
 
         private RecordUpdate readOrWrite(Codec codec) {
             return new RecordUpdate(
-                    RecordKey.ofTag(codec.varint(key.tag())),
-                    codec.payload(value, Limits.NODE_METADATA_BYTES));
+                    RecordKey.ofTag(codec.varint(key.tag())), codec.payload(value, Limits.NODE_METADATA_BYTES));
         }
     }
 }

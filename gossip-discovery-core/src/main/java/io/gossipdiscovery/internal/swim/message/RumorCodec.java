@@ -2,11 +2,10 @@ package io.gossipdiscovery.internal.swim.message;
 
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
 
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts rumors to and from bytes. A rumor consists of one byte for its kind, the length of its
@@ -24,15 +23,14 @@ public final class RumorCodec {
      * One prototype of each rumor type, for {@link Codec#oneOf}. The position determines the type's
      * tag on the wire, so new types must be added at the end.
      */
-    private static final List<Rumor> KINDS =
-            List.of(
-                    new Rumor.Alive(Codec.ANY_NODE, 0),
-                    new Rumor.Suspect(Codec.ANY_NODE, 0, Codec.ANY_NODE, NO_REPLY),
-                    new Rumor.Dead(Codec.ANY_NODE, 0, Codec.ANY_NODE, 0, NO_REPLY, null),
-                    new Rumor.Left(Codec.ANY_NODE, 0, 0),
-                    new Rumor.Metadata(Codec.ANY_NODE, 0, new byte[0]),
-                    new Rumor.MetadataVersion(Codec.ANY_NODE, 0),
-                    new Rumor.MetadataDelta(Codec.ANY_NODE, 0, 0, 0, List.of()));
+    private static final List<Rumor> KINDS = List.of(
+            new Rumor.Alive(Codec.ANY_NODE, 0),
+            new Rumor.Suspect(Codec.ANY_NODE, 0, Codec.ANY_NODE, NO_REPLY),
+            new Rumor.Dead(Codec.ANY_NODE, 0, Codec.ANY_NODE, 0, NO_REPLY, null),
+            new Rumor.Left(Codec.ANY_NODE, 0, 0),
+            new Rumor.Metadata(Codec.ANY_NODE, 0, new byte[0]),
+            new Rumor.MetadataVersion(Codec.ANY_NODE, 0),
+            new Rumor.MetadataDelta(Codec.ANY_NODE, 0, 0, 0, List.of()));
 
     private RumorCodec() {}
 

@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.swim.runtime;
 import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
 import org.jspecify.annotations.Nullable;
 
 /**

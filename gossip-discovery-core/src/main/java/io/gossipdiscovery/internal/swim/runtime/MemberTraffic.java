@@ -1,10 +1,8 @@
 package io.gossipdiscovery.internal.swim.runtime;
 
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** When this node last exchanged packets with a member, by each transport. Immutable. */
 public record MemberTraffic(NodeId member, Ages udp, Ages tcp) {
@@ -14,5 +12,6 @@ public record MemberTraffic(NodeId member, Ages udp, Ages tcp) {
      * @param sinceUnanswered time since the node sent a ping that was not answered, or null
      * @param sinceReceived time since a packet of the member last arrived, or null
      */
-    public record Ages(@Nullable Duration sinceUnanswered, @Nullable Duration sinceReceived) {}
+    public record Ages(
+            @Nullable Duration sinceUnanswered, @Nullable Duration sinceReceived) {}
 }

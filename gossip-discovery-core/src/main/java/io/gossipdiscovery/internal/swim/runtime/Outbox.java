@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.swim.runtime;
 
 import io.gossipdiscovery.model.Address;
-
 import java.nio.ByteBuffer;
 
 /**

@@ -2,10 +2,8 @@ package io.gossipdiscovery.internal.swim.runtime;
 
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of one probe.

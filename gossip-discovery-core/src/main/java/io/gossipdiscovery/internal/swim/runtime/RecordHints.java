@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.swim.runtime;
 
 import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.MetadataRecord;
-
 import java.util.List;
 
 /**

@@ -4,7 +4,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.model.Address;
-
 import java.util.random.RandomGenerator;
 
 /**

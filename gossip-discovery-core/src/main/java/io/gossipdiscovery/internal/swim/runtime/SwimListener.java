@@ -9,10 +9,8 @@ import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Visibility;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Receives notifications about protocol events. All methods are optional. They run on the event
@@ -92,8 +90,7 @@ public interface SwimListener {
      * @param from the source address of the packet
      * @param peer the address that the node advertises
      */
-    default void versionsConflict(
-            Address from, Address peer, WireVersions own, WireVersions theirs) {}
+    default void versionsConflict(Address from, Address peer, WireVersions own, WireVersions theirs) {}
 
     /**
      * Called when this node finds that only one of UDP and TCP works between itself and a member,

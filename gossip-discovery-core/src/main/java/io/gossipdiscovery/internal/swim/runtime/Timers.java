@@ -1,10 +1,9 @@
 package io.gossipdiscovery.internal.swim.runtime;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The protocol's clock and scheduler. Time starts at 0 and advances only through {@link
@@ -112,8 +111,7 @@ public final class Timers {
      * @return the length of the sleep since the last call in milliseconds, or 0 if there was none
      */
     public long compareClocks(long clockNanos, long wallClockMillis) {
-        long difference =
-                wallClockMillis - TimeUnit.NANOSECONDS.toMillis(clockNanos - startedNanos);
+        long difference = wallClockMillis - TimeUnit.NANOSECONDS.toMillis(clockNanos - startedNanos);
         long gained = clockDifferenceMillis == NEVER ? 0 : difference - clockDifferenceMillis;
         clockDifferenceMillis = difference;
         long slept = gained > MIN_SLEEP_MILLIS ? gained : 0;
@@ -146,9 +144,7 @@ public final class Timers {
     public void wokeUp() {
         long bothNanos = Math.min(latenessNanos, earlierLatenessNanos);
         overloadNanos =
-                bothNanos < MIN_OVERLOAD_LATENESS_NANOS
-                        ? 0
-                        : Math.min(OVERLOAD_FACTOR * bothNanos, MAX_OVERLOAD_NANOS);
+                bothNanos < MIN_OVERLOAD_LATENESS_NANOS ? 0 : Math.min(OVERLOAD_FACTOR * bothNanos, MAX_OVERLOAD_NANOS);
         earlierLatenessNanos = latenessNanos;
         latenessNanos = 0;
     }

@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.swim.sync;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,16 +24,15 @@ record DifferingBucket(int bucket, List<TrackedMember> members, boolean isWholeB
         List<List<TrackedMember>> buckets = new ArrayList<>();
         request.bucketHashes().forEach(hash -> buckets.add(new ArrayList<>()));
         for (TrackedMember member : members.all()) {
-            buckets.get(ViewDigest.bucket(member.address(), request.bucketBits())).add(member);
+            buckets.get(ViewDigest.bucket(member.address(), request.bucketBits()))
+                    .add(member);
         }
         List<DifferingBucket> differences = new ArrayList<>();
         for (int i = 0; i < buckets.size(); i++) {
             List<TrackedMember> own = buckets.get(i);
             int known = countKnown(own, request.bucketHashes().get(i), request.salt());
             if (known < own.size()) {
-                differences.add(
-                        new DifferingBucket(
-                                i, own.subList(Math.max(0, known), own.size()), known < 0));
+                differences.add(new DifferingBucket(i, own.subList(Math.max(0, known), own.size()), known < 0));
             }
         }
         return differences;

@@ -17,7 +17,6 @@ import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -96,9 +95,7 @@ public final class Joiner {
      */
     private List<List<Address>> group(List<Address> addresses) {
         Map<String, List<Address>> byHost =
-                addresses.stream()
-                        .filter(it -> !it.isLoopback())
-                        .collect(Collectors.groupingBy(Address::host));
+                addresses.stream().filter(it -> !it.isLoopback()).collect(Collectors.groupingBy(Address::host));
         byHost.values().removeIf(it -> it.size() != PORTS_OF_A_MACHINE);
         return seeds.stream()
                 .map(it -> byHost.getOrDefault(it.host(), List.of(it)))
@@ -152,8 +149,7 @@ public final class Joiner {
         // other nodes may be starting at the same time.
         boolean isInitial = rounds <= INITIAL_ROUNDS;
         int count = isInitial ? MAX_ADDRESSES_PER_ROUND : 1;
-        TransportKind transport =
-                rounds % ROUNDS_PER_TCP_ROUND == 0 ? TransportKind.TCP : TransportKind.UDP;
+        TransportKind transport = rounds % ROUNDS_PER_TCP_ROUND == 0 ? TransportKind.TCP : TransportKind.UDP;
         if (!hasPeers) {
             ping(transport, pick(seedGroups, MAX_ADDRESSES_PER_ROUND));
             dead.removeIf(member -> seeds.contains(member.address()));
@@ -166,9 +162,7 @@ public final class Joiner {
 
     private long pauseNanos() {
         int stretch = 1 + members.clusterSize() / MEMBERS_PER_INTERVAL;
-        return members.live().isEmpty()
-                ? config.nanos(JOIN_INTERVAL)
-                : config.nanos(REJOIN_INTERVAL) * stretch;
+        return members.live().isEmpty() ? config.nanos(JOIN_INTERVAL) : config.nanos(REJOIN_INTERVAL) * stretch;
     }
 
     private void ping(TransportKind transport, List<List<Address>> groups) {
@@ -199,7 +193,8 @@ public final class Joiner {
             }
         }
         FormerMembers former = members.former();
-        boolean useFormer = !former.isEmpty() && (dead.isEmpty() || context.random().nextBoolean());
+        boolean useFormer =
+                !former.isEmpty() && (dead.isEmpty() || context.random().nextBoolean());
         return useFormer ? former.ids() : dead;
     }
 

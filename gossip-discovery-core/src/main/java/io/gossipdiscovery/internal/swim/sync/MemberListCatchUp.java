@@ -8,7 +8,6 @@ import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.model.NodeId;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,10 +88,7 @@ final class MemberListCatchUp {
         }
         asked = null;
         boolean mustWait =
-                !areEqual
-                        && members.join().isGrowing()
-                        && viewHash != lastHash
-                        && postponements < MAX_POSTPONEMENTS;
+                !areEqual && members.join().isGrowing() && viewHash != lastHash && postponements < MAX_POSTPONEMENTS;
         postponements = mustWait ? postponements + 1 : 0;
         lastHash = viewHash;
         return !areEqual && !mustWait;
@@ -100,10 +96,7 @@ final class MemberListCatchUp {
 
     private void scheduleRound() {
         long pauseNanos = (context.config().nanos(SYNC_INTERVAL) << backoff) / ROUNDS_PER_INTERVAL;
-        pauseNanos =
-                pauseNanos
-                        * Math.max(SMALL_CLUSTER, ViewDigest.metadataCount(members))
-                        / SMALL_CLUSTER;
+        pauseNanos = pauseNanos * Math.max(SMALL_CLUSTER, ViewDigest.metadataCount(members)) / SMALL_CLUSTER;
         context.timers()
                 .set(
                         round,

@@ -13,7 +13,6 @@ import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,15 +81,12 @@ final class MetadataFetcher {
         for (Rumor.MetadataRumor wanted : missing.subList(0, Math.min(max, missing.size()))) {
             owners.add(wanted.about());
             requests.remove(wanted.about().address());
-            requests.put(
-                    wanted.about().address(),
-                    new Request(wanted.about(), wanted.version(), context.now()));
+            requests.put(wanted.about().address(), new Request(wanted.about(), wanted.version(), context.now()));
         }
         // A packet by TCP is answered in the same way, because UDP may be blocked.
-        TransportKind transport =
-                isUdpOnly || owners.size() <= maxByUdp && packet.transport() == TransportKind.UDP
-                        ? TransportKind.UDP
-                        : TransportKind.TCP;
+        TransportKind transport = isUdpOnly || owners.size() <= maxByUdp && packet.transport() == TransportKind.UDP
+                ? TransportKind.UDP
+                : TransportKind.TCP;
         sender.send(transport, packet.sender(), new Message.MetadataRequest(owners, bases(owners)));
     }
 
@@ -115,9 +111,7 @@ final class MetadataFetcher {
             return false;
         }
         TrackedMember member = membership.findOrAdd(announced.about());
-        return member != null
-                && announced.version() > member.metadataVersion()
-                && !wasRequested(announced);
+        return member != null && announced.version() > member.metadataVersion() && !wasRequested(announced);
     }
 
     /**
@@ -131,8 +125,6 @@ final class MetadataFetcher {
             oldest.remove();
         }
         Request last = requests.get(announced.about().address());
-        return last != null
-                && last.owner.equals(announced.about())
-                && last.version >= announced.version();
+        return last != null && last.owner.equals(announced.about()) && last.version >= announced.version();
     }
 }

@@ -19,7 +19,6 @@ import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.model.NodeId;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,12 +61,7 @@ public final class Sync {
 
     private final Timer compareAgain = new Timer();
 
-    public Sync(
-            SwimContext context,
-            Membership membership,
-            PacketSender sender,
-            Gossiper gossiper,
-            Joiner joiner) {
+    public Sync(SwimContext context, Membership membership, PacketSender sender, Gossiper gossiper, Joiner joiner) {
         this.context = context;
         this.config = context.config();
         this.membership = membership;
@@ -99,9 +93,7 @@ public final class Sync {
         // would probe a busy seed and might declare it dead. If syncing keeps failing, add the seed
         // anyway, because probes can reveal the cause.
         boolean waitsForReply =
-                isAlone
-                        && packet.message() instanceof Message.Pull
-                        && attempts < SyncExchange.Path.values().length;
+                isAlone && packet.message() instanceof Message.Pull && attempts < SyncExchange.Path.values().length;
         if (member == null && !waitsForReply) {
             membership.findOrAdd(node);
         }
@@ -119,10 +111,10 @@ public final class Sync {
      * happens only while many nodes are joining, or while this node has no peers yet.
      */
     public void memberChanged(MemberChange change) {
-        boolean isOwnMetadata =
-                change.member() == members.self()
-                        && change.cause() instanceof Rumor.MetadataVersion;
-        if (isOwnMetadata && exchange != null && (join.isGrowing() || members.live().isEmpty())) {
+        boolean isOwnMetadata = change.member() == members.self() && change.cause() instanceof Rumor.MetadataVersion;
+        if (isOwnMetadata
+                && exchange != null
+                && (join.isGrowing() || members.live().isEmpty())) {
             sender.sendOwnMetadata(exchange.partner());
         }
     }
@@ -202,12 +194,9 @@ public final class Sync {
 
     private void startOrCompareLater(Packet packet) {
         long busyNanos = context.timers().busyNanos(); // extra gossip delay under load
-        boolean isQuiet =
-                context.now() - membership.lastChangeNanos()
-                        >= config.nanos(SYNC_QUIET) + busyNanos;
-        boolean isOverdue =
-                context.now() - lastEqualViewNanos
-                        >= MAX_INTERVALS_WITHOUT_MATCH * (config.nanos(SYNC_INTERVAL) + busyNanos);
+        boolean isQuiet = context.now() - membership.lastChangeNanos() >= config.nanos(SYNC_QUIET) + busyNanos;
+        boolean isOverdue = context.now() - lastEqualViewNanos
+                >= MAX_INTERVALS_WITHOUT_MATCH * (config.nanos(SYNC_INTERVAL) + busyNanos);
         if ((isQuiet || isOverdue) && pauseIsOver(fruitlessSyncs)) {
             fruitlessSyncs = Math.min(fruitlessSyncs + 1, MAX_BACKOFF);
             start(packet);
@@ -251,14 +240,12 @@ public final class Sync {
 
         context.listeners().notify(l -> l.syncStarted());
         // Most pings by TCP follow unanswered ones by UDP, so they suggest that UDP is blocked.
-        SyncExchange.Path path =
-                cause.transport() == TransportKind.TCP
-                        ? SyncExchange.Path.TCP_ONLY
-                        : SyncExchange.Path.ofAttempt(attempts);
+        SyncExchange.Path path = cause.transport() == TransportKind.TCP
+                ? SyncExchange.Path.TCP_ONLY
+                : SyncExchange.Path.ofAttempt(attempts);
         attempts++;
         NodeId node = cause.sender();
-        TransportKind transport =
-                path == SyncExchange.Path.TCP_ONLY ? TransportKind.TCP : TransportKind.UDP;
+        TransportKind transport = path == SyncExchange.Path.TCP_ONLY ? TransportKind.TCP : TransportKind.UDP;
         exchange = new SyncExchange(context, members, sender, node, path);
         sender.sendSyncRequest(transport, node, exchange.request(), join.isCatchingUp());
     }

@@ -11,7 +11,6 @@ import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -55,12 +54,7 @@ final class SyncExchange {
     /** The hashes that were sent in the sync request, one for each bucket (group of members). */
     private final List<Short> hashes;
 
-    SyncExchange(
-            SwimContext context,
-            MemberList members,
-            PacketSender sender,
-            NodeId partner,
-            Path path) {
+    SyncExchange(SwimContext context, MemberList members, PacketSender sender, NodeId partner, Path path) {
         this.context = context;
         this.members = members;
         this.sender = sender;
@@ -76,8 +70,7 @@ final class SyncExchange {
     }
 
     Message.SyncRequest request() {
-        return new Message.SyncRequest(
-                salt, ViewDigest.metadataCount(members), isUdpOnly(), hashes);
+        return new Message.SyncRequest(salt, ViewDigest.metadataCount(members), isUdpOnly(), hashes);
     }
 
     NodeId partner() {
@@ -164,8 +157,7 @@ final class SyncExchange {
             }
         }
         for (TrackedMember member : members.all()) {
-            if (member.isLive()
-                    && member.metadataVersion() != versions.getOrDefault(member.id(), -1L)) {
+            if (member.isLive() && member.metadataVersion() != versions.getOrDefault(member.id(), -1L)) {
                 found.clear(ViewDigest.bucket(member.address(), bucketBits));
             }
         }
@@ -186,9 +178,7 @@ final class SyncExchange {
         List<byte[]> statuses = new ArrayList<>();
         for (Rumor rumor : packet.rumors()) {
             TrackedMember ours = members.get(rumor.about().address());
-            if (ours != null
-                    && rumor instanceof Rumor.StatusRumor theirs
-                    && isLower(theirs, ours)) {
+            if (ours != null && rumor instanceof Rumor.StatusRumor theirs && isLower(theirs, ours)) {
                 statuses.add(RumorCodec.encode(ours.statusRumor(context.now())));
             }
         }
@@ -203,11 +193,7 @@ final class SyncExchange {
         return ((Rumor.MetadataRumor) rumor).version();
     }
 
-    private void send(
-            NodeId to,
-            List<byte[]> statuses,
-            List<Rumor.MetadataRumor> allMetadata,
-            boolean prefersUdp) {
+    private void send(NodeId to, List<byte[]> statuses, List<Rumor.MetadataRumor> allMetadata, boolean prefersUdp) {
         Message message = new Message.Gossip();
         long bytes = 0;
         for (byte[] status : statuses) {
@@ -222,12 +208,8 @@ final class SyncExchange {
         long left = SyncResponder.BYTES_PER_SECOND;
         for (Rumor.MetadataRumor metadata : allMetadata) {
             left -= RumorCodec.metadataBytes(metadata);
-            boolean fits =
-                    left >= 0 && (!isUdp || RumorCodec.metadataBytes(metadata) <= sender.udpRoom());
-            Rumor rumor =
-                    fits
-                            ? metadata
-                            : new Rumor.MetadataVersion(metadata.about(), metadata.version());
+            boolean fits = left >= 0 && (!isUdp || RumorCodec.metadataBytes(metadata) <= sender.udpRoom());
+            Rumor rumor = fits ? metadata : new Rumor.MetadataVersion(metadata.about(), metadata.version());
             rumors.add(RumorCodec.encode(rumor));
         }
         TransportKind transport = isUdp ? TransportKind.UDP : TransportKind.TCP;

@@ -16,7 +16,6 @@ import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.TokenBucket;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -63,9 +62,7 @@ final class SyncResponder {
         this.sender = sender;
         double perSecond = REQUESTS_PER_INTERVAL / (context.config().nanos(SYNC_INTERVAL) / 1e9);
         this.requestLimit = new TokenBucket(context.timers(), perSecond, REQUESTS_PER_INTERVAL, 0);
-        this.byteLimit =
-                new TokenBucket(
-                        context.timers(), BYTES_PER_SECOND, BYTES_PER_SECOND, Long.MAX_VALUE);
+        this.byteLimit = new TokenBucket(context.timers(), BYTES_PER_SECOND, BYTES_PER_SECOND, Long.MAX_VALUE);
     }
 
     /** Answers a sync request with the member data on which the two nodes differ. */
@@ -85,10 +82,8 @@ final class SyncResponder {
         if (differences.isEmpty() || request.isUdpOnly() && !isAddressVerified) {
             return;
         }
-        TransportKind transport =
-                isUdp && isAddressVerified ? TransportKind.UDP : TransportKind.TCP;
-        if (transport == TransportKind.TCP
-                || !answer(transport, asker.id(), request, differences)) {
+        TransportKind transport = isUdp && isAddressVerified ? TransportKind.UDP : TransportKind.TCP;
+        if (transport == TransportKind.TCP || !answer(transport, asker.id(), request, differences)) {
             answer(TransportKind.TCP, asker.id(), request, differences);
         }
         byteLimit.spend(sender.sendSuspicions(transport, asker.id()));
@@ -111,10 +106,7 @@ final class SyncResponder {
      *     #MAX_UDP_PACKETS} UDP packets
      */
     private boolean answer(
-            TransportKind transport,
-            NodeId to,
-            Message.SyncRequest request,
-            List<DifferingBucket> differences) {
+            TransportKind transport, NodeId to, Message.SyncRequest request, List<DifferingBucket> differences) {
         boolean isUdp = transport == TransportKind.UDP;
         int room = isUdp ? sender.udpRoom() : TCP_ROOM;
         // If the requester knows fewer members than this node, include their full metadata in the
@@ -152,8 +144,7 @@ final class SyncResponder {
             leftBytes -= bytes;
         }
         for (Part part : parts) {
-            Message reply =
-                    new Message.SyncReply(request.salt(), request.bucketBits(), part.wholeBuckets);
+            Message reply = new Message.SyncReply(request.salt(), request.bucketBits(), part.wholeBuckets);
             byteLimit.spend(sender.sendRumors(transport, to, reply, part.rumors, 1));
         }
         return true;
@@ -180,9 +171,7 @@ final class SyncResponder {
             if (member.isLive() && member.metadata() != null) {
                 bytes += member.metadataBytes();
                 Rumor version = new Rumor.MetadataVersion(member.id(), member.metadataVersion());
-                rumors.add(
-                        RumorCodec.encode(
-                                bytes <= maxMetadataBytes ? member.metadataRumor() : version));
+                rumors.add(RumorCodec.encode(bytes <= maxMetadataBytes ? member.metadataRumor() : version));
             }
         }
         return rumors;
@@ -194,8 +183,7 @@ final class SyncResponder {
         if (asker == null || !admit(packet)) {
             return;
         }
-        boolean mayAnswerByUdp =
-                packet.transport() == TransportKind.UDP && asker.contact().hasAnswered;
+        boolean mayAnswerByUdp = packet.transport() == TransportKind.UDP && asker.contact().hasAnswered;
         List<byte[]> byUdp = new ArrayList<>();
         List<byte[]> byTcp = new ArrayList<>();
         long left = BYTES_PER_SECOND;
@@ -203,10 +191,7 @@ final class SyncResponder {
         for (int i = 0; i < request.owners().size(); i++) {
             NodeId id = request.owners().get(i);
             TrackedMember owner = members.get(id.address());
-            if (owner == null
-                    || owner.metadata() == null
-                    || !owner.id().equals(id)
-                    || !answered.add(id)) {
+            if (owner == null || owner.metadata() == null || !owner.id().equals(id) || !answered.add(id)) {
                 continue;
             }
             left -= owner.metadataBytes();
@@ -219,10 +204,7 @@ final class SyncResponder {
             (mayAnswerByUdp && isSmall ? byUdp : byTcp).add(RumorCodec.encode(rumor));
         }
         Message message = new Message.Gossip();
-        byteLimit.spend(
-                sender.sendRumors(TransportKind.UDP, asker.id(), message, byUdp, MAX_UDP_PACKETS));
-        byteLimit.spend(
-                sender.sendRumors(
-                        TransportKind.TCP, asker.id(), message, byTcp, Integer.MAX_VALUE));
+        byteLimit.spend(sender.sendRumors(TransportKind.UDP, asker.id(), message, byUdp, MAX_UDP_PACKETS));
+        byteLimit.spend(sender.sendRumors(TransportKind.TCP, asker.id(), message, byTcp, Integer.MAX_VALUE));
     }
 }

@@ -4,7 +4,6 @@ import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.Address;
-
 import java.util.ArrayList;
 import java.util.List;
 

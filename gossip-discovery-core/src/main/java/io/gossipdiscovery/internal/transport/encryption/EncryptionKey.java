@@ -1,15 +1,12 @@
 package io.gossipdiscovery.internal.transport.encryption;
 
 import io.gossipdiscovery.internal.common.Hashes;
-
-import org.jspecify.annotations.Nullable;
-
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Locale;
-
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One entry in the list of keys: a secret of the cluster, or {@link #PLAIN} for no encryption.
@@ -28,8 +25,7 @@ public final class EncryptionKey {
      * The hint that error messages give for creating a key. Error messages never contain an actual
      * key, because logs are stored and shared.
      */
-    public static final String HOW_TO_CREATE =
-            "This command creates a key: openssl rand -base64 32";
+    public static final String HOW_TO_CREATE = "This command creates a key: openssl rand -base64 32";
 
     /** The configuration value that selects {@link #PLAIN} (no encryption). */
     private static final String PLAIN_TEXT = "plain";
@@ -80,8 +76,7 @@ public final class EncryptionKey {
         }
         byte[] readOnlySecret = readOnlySecret(text);
         EncryptionKey readOnly =
-                new EncryptionKey(
-                        id(readOnlySecret), derive(readOnlySecret, "queries of " + cluster), null);
+                new EncryptionKey(id(readOnlySecret), derive(readOnlySecret, "queries of " + cluster), null);
         if (text.startsWith(READ_ONLY_PREFIX)) {
             return readOnly;
         }
@@ -113,8 +108,7 @@ public final class EncryptionKey {
             secret = new byte[0];
         }
         if (secret.length != SECRET_BYTES) {
-            throw new IllegalArgumentException(
-                    "must be 32 random bytes in base64. " + HOW_TO_CREATE);
+            throw new IllegalArgumentException("must be 32 random bytes in base64. " + HOW_TO_CREATE);
         }
         return secret;
     }

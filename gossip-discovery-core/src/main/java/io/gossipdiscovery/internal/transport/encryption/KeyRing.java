@@ -20,16 +20,16 @@ public record KeyRing(List<EncryptionKey> keys) {
      *     id
      */
     public static KeyRing parse(List<String> texts, String cluster) {
-        List<EncryptionKey> keys =
-                texts.stream()
-                        .map(String::strip)
-                        .filter(text -> !text.isEmpty())
-                        .distinct()
-                        .map(text -> EncryptionKey.parse(text, cluster))
-                        .toList();
+        List<EncryptionKey> keys = texts.stream()
+                .map(String::strip)
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .map(text -> EncryptionKey.parse(text, cluster))
+                .toList();
         // Reject keys whose one-byte ids collide. Read-only keys are exempt, because they are
         // derived from the cluster keys and users cannot choose them.
-        List<EncryptionKey> full = keys.stream().filter(key -> !key.isReadOnly()).toList();
+        List<EncryptionKey> full =
+                keys.stream().filter(key -> !key.isReadOnly()).toList();
         if (full.stream().map(EncryptionKey::id).distinct().count() < full.size()) {
             throw new IllegalArgumentException(
                     "must have another id, but two have the same by chance. Replace the new key. "
@@ -61,7 +61,8 @@ public record KeyRing(List<EncryptionKey> keys) {
      * Returns a key ring that encrypts with the given key and still accepts all keys of this ring.
      */
     public KeyRing startingWith(EncryptionKey first) {
-        return new KeyRing(Stream.concat(Stream.of(first), keys.stream()).distinct().toList());
+        return new KeyRing(
+                Stream.concat(Stream.of(first), keys.stream()).distinct().toList());
     }
 
     /** Whether this node accepts packets that are not encrypted. */

@@ -6,12 +6,10 @@ import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityConfig;
 import io.gossipdiscovery.internal.config.Setting;
-
-import org.slf4j.Logger;
-
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
 
 /** Reads the keys of a node from its settings, or from a file that may change. */
 public final class KeySource {
@@ -42,11 +40,10 @@ public final class KeySource {
     public KeyRing read() {
         KeyRing keys = parse();
         if (keys.keys().stream().anyMatch(EncryptionKey::isReadOnly)) {
-            throw new IllegalArgumentException(
-                    "A key in "
-                            + place()
-                            + " is a read-only key, with which no application can join. Replace it"
-                            + " with the key of the cluster");
+            throw new IllegalArgumentException("A key in "
+                    + place()
+                    + " is a read-only key, with which no application can join. Replace it"
+                    + " with the key of the cluster");
         }
         return keys;
     }
@@ -62,9 +59,7 @@ public final class KeySource {
         KeyRing keys = parse();
         if (keys.keys().stream().map(EncryptionKey::isReadOnly).distinct().count() > 1) {
             throw new IllegalArgumentException(
-                    "There are read-only keys and other entries in "
-                            + place()
-                            + ". Keep only one kind");
+                    "There are read-only keys and other entries in " + place() + ". Keep only one kind");
         }
         return keys;
     }
@@ -95,8 +90,7 @@ public final class KeySource {
             throw new IllegalArgumentException("Each key in " + place() + " " + e.getMessage(), e);
         }
         if (config.hasKey() && latest.stream().allMatch(String::isBlank)) {
-            throw new IllegalArgumentException(
-                    "There is no key in " + place() + ". Write one into it");
+            throw new IllegalArgumentException("There is no key in " + place() + ". Write one into it");
         }
         return keys;
     }
@@ -110,8 +104,7 @@ public final class KeySource {
             warnAboutPlain();
         }
         if (!config.keyFile().isBlank()) {
-            executor.scheduleWithFixedDelay(
-                    () -> update(cipher), intervalNanos, intervalNanos, TimeUnit.NANOSECONDS);
+            executor.scheduleWithFixedDelay(() -> update(cipher), intervalNanos, intervalNanos, TimeUnit.NANOSECONDS);
         }
     }
 
@@ -158,7 +151,9 @@ public final class KeySource {
     }
 
     private List<String> texts() {
-        return config.keyFile().isBlank() ? config.keys() : file.readPrivate().lines().toList();
+        return config.keyFile().isBlank()
+                ? config.keys()
+                : file.readPrivate().lines().toList();
     }
 
     private String place() {

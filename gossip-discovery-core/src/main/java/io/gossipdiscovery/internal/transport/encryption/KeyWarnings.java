@@ -1,13 +1,11 @@
 package io.gossipdiscovery.internal.transport.encryption;
 
 import io.gossipdiscovery.model.Address;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * Logs a warning when this node and a peer cannot decrypt each other's packets. Rate-limited,
@@ -56,9 +54,7 @@ public final class KeyWarnings {
      */
     public @Nullable String about(Address other, long nowNanos) {
         Warning warning = warnings.get(other.host());
-        return warning != null
-                        && warning.other.equals(other)
-                        && nowNanos - warning.nanos < REPEAT_NANOS
+        return warning != null && warning.other.equals(other) && nowNanos - warning.nanos < REPEAT_NANOS
                 ? warning.text
                 : null;
     }

@@ -17,10 +17,9 @@ public record LaneHeader(String lane, Set<String> services, String header) {
     /** Reads any text, and does not verify it. */
     public static LaneHeader parse(String header) {
         String[] parts = header.split(":", 3);
-        List<String> services =
-                parts.length < 2 || parts[1].isEmpty()
-                        ? List.of()
-                        : List.of(parts[1].toLowerCase(Locale.ROOT).split("\\+", -1));
+        List<String> services = parts.length < 2 || parts[1].isEmpty()
+                ? List.of()
+                : List.of(parts[1].toLowerCase(Locale.ROOT).split("\\+", -1));
         return new LaneHeader(parts[0], Set.copyOf(services), header);
     }
 

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.transport.encryption;
 
 import io.gossipdiscovery.model.ServiceLane;
-
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -29,12 +28,11 @@ public record LaneHeaders(KeyRing keys, boolean isLoopback) {
 
     /** Returns the lane header under the first key, or empty if these keys cannot create one. */
     public Optional<LaneHeader> create(String lane, Collection<String> services) {
-        String names =
-                services.stream()
-                        .map(it -> it.toLowerCase(Locale.ROOT))
-                        .distinct()
-                        .sorted()
-                        .collect(Collectors.joining("+"));
+        String names = services.stream()
+                .map(it -> it.toLowerCase(Locale.ROOT))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining("+"));
         String text = lane + ":" + names;
         return (isUnsigned() ? Optional.of(text) : signed(text).findFirst()).map(LaneHeader::parse);
     }
@@ -47,11 +45,9 @@ public record LaneHeaders(KeyRing keys, boolean isLoopback) {
             return Optional.empty();
         }
         int end = header.indexOf(':', laneHeader.lane().length() + 1);
-        boolean isValid =
-                end < 0
-                        ? isUnsigned()
-                        : signed(header.substring(0, end))
-                                .anyMatch(it -> MessageDigest.isEqual(bytes(it), bytes(header)));
+        boolean isValid = end < 0
+                ? isUnsigned()
+                : signed(header.substring(0, end)).anyMatch(it -> MessageDigest.isEqual(bytes(it), bytes(header)));
         return isValid ? Optional.of(laneHeader) : Optional.empty();
     }
 

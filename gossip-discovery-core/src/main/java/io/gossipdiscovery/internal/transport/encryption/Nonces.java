@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.transport.encryption;
 
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
-
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
@@ -102,9 +101,7 @@ final class Nonces {
                 idHigh = random.nextLong();
                 // Mix in the time, because processes restored from the same snapshot would generate
                 // the same random numbers.
-                idLow =
-                        random.nextLong()
-                                ^ WireFormat.mix(WireFormat.mix(nowNanos) ^ wallClock.millis());
+                idLow = random.nextLong() ^ WireFormat.mix(WireFormat.mix(nowNanos) ^ wallClock.millis());
             }
             return ByteBuffer.allocate(BYTES)
                     .putLong(idHigh)

@@ -8,9 +8,6 @@ import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.transport.encryption.SessionKeys.SessionKey;
 import io.gossipdiscovery.model.Address;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -21,10 +18,10 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
-
 import javax.crypto.BadPaddingException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encrypts and decrypts the packets of one node with AES-256-GCM. Accepts each packet only once.
@@ -109,16 +106,8 @@ public final class PacketCipher {
      * @param nanoClock a monotonic clock
      */
     public PacketCipher(
-            String cluster,
-            KeyRing keys,
-            RandomGenerator random,
-            InstantSource wallClock,
-            LongSupplier nanoClock) {
-        this(
-                new PacketPrefix(cluster),
-                keys,
-                new Nonces(random, wallClock, nanoClock),
-                MAX_SESSIONS);
+            String cluster, KeyRing keys, RandomGenerator random, InstantSource wallClock, LongSupplier nanoClock) {
+        this(new PacketPrefix(cluster), keys, new Nonces(random, wallClock, nanoClock), MAX_SESSIONS);
     }
 
     private PacketCipher(PacketPrefix prefix, KeyRing keys, Nonces nonces, int maxSessions) {
@@ -171,13 +160,11 @@ public final class PacketCipher {
                 .put(nonces.next(transport));
         packet.get(packet.position() + PacketPrefix.BYTES, encrypted, HEADER_BYTES, length);
         try {
-            SessionKey sessionKey =
-                    sessionKeys.get(key, sessionOf(encrypted), ownSessions.get(transport));
+            SessionKey sessionKey = sessionKeys.get(key, sessionOf(encrypted), ownSessions.get(transport));
             ownSessions.put(transport, sessionKey);
             init(encryption, Cipher.ENCRYPT_MODE, sessionKey, transport, encrypted);
             // The provider allocates the output, because some need more room than they fill.
-            return ByteBuffer.wrap(encrypted)
-                    .put(HEADER_BYTES, encryption.doFinal(encrypted, HEADER_BYTES, length));
+            return ByteBuffer.wrap(encrypted).put(HEADER_BYTES, encryption.doFinal(encrypted, HEADER_BYTES, length));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("Cannot encrypt a packet", e);
         }
@@ -201,9 +188,7 @@ public final class PacketCipher {
         }
         byte[] encrypted = new byte[packet.remaining()];
         packet.get(packet.position(), encrypted);
-        long number =
-                Integer.toUnsignedLong(
-                        ByteBuffer.wrap(encrypted).getInt(SESSION_AT + Nonces.SESSION_BYTES));
+        long number = Integer.toUnsignedLong(ByteBuffer.wrap(encrypted).getInt(SESSION_AT + Nonces.SESSION_BYTES));
         Session known = sessions.get(sessionOf(encrypted));
         if (known != null && known.arrived.contains(number)) {
             throw new InvalidPacketException(DropReason.REPEATED);
@@ -211,8 +196,7 @@ public final class PacketCipher {
         byte[] plain = new byte[encrypted.length - ADDED_BYTES];
         SessionKey key = decrypt(transport, encrypted, plain, known == null ? null : known.key);
         ByteBuffer decrypted = prefix.restore(plain);
-        ReplayWindow arrived =
-                known == null ? new ReplayWindow(PacketPrefix.sender(decrypted)) : known.arrived;
+        ReplayWindow arrived = known == null ? new ReplayWindow(PacketPrefix.sender(decrypted)) : known.arrived;
         if (known == null || known.key != key) {
             sessions.put(key.session(), new Session(key, arrived));
         }
@@ -254,8 +238,7 @@ public final class PacketCipher {
      * Decrypts a packet into {@code plain}, leaving space at the start for the packet prefix.
      * Returns the key that decrypted it.
      */
-    private SessionKey decrypt(
-            TransportKind transport, byte[] encrypted, byte[] plain, @Nullable SessionKey cached) {
+    private SessionKey decrypt(TransportKind transport, byte[] encrypted, byte[] plain, @Nullable SessionKey cached) {
         DropReason reason = DropReason.UNKNOWN_KEY;
         for (EncryptionKey key : keys.keys()) {
             if (key.id() == (encrypted[KEY_AT] & 0xff)) {
@@ -277,16 +260,13 @@ public final class PacketCipher {
     }
 
     /** Initializes AES-GCM, with the header's key ids and the transport kind as associated data. */
-    private static void init(
-            Cipher cipher, int mode, SessionKey key, TransportKind transport, byte[] packet)
+    private static void init(Cipher cipher, int mode, SessionKey key, TransportKind transport, byte[] packet)
             throws GeneralSecurityException {
         cipher.init(
                 mode,
                 key.aes(),
-                new GCMParameterSpec(
-                        TAG_BYTES * Byte.SIZE, packet, HEADER_BYTES - NONCE_BYTES, NONCE_BYTES));
-        cipher.updateAAD(
-                new byte[] {packet[KEY_AT], packet[OTHER_KEYS_AT], (byte) transport.ordinal()});
+                new GCMParameterSpec(TAG_BYTES * Byte.SIZE, packet, HEADER_BYTES - NONCE_BYTES, NONCE_BYTES));
+        cipher.updateAAD(new byte[] {packet[KEY_AT], packet[OTHER_KEYS_AT], (byte) transport.ordinal()});
     }
 
     private static boolean startsWith(ByteBuffer packet, short magic) {

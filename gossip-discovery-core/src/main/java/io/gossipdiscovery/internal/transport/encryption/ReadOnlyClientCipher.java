@@ -3,13 +3,11 @@ package io.gossipdiscovery.internal.transport.encryption;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the requests that are encrypted with a {@linkplain EncryptionKey#readOnly read-only key}.
@@ -125,8 +123,9 @@ public final class ReadOnlyClientCipher {
             throw new InvalidPacketException(DropReason.CAPACITY);
         }
         List<ByteBuffer> answer = answerer.apply(request);
-        long bytes =
-                Math.max(MIN_ANSWER_BYTES, answer.stream().mapToLong(ByteBuffer::remaining).sum());
+        long bytes = Math.max(
+                MIN_ANSWER_BYTES,
+                answer.stream().mapToLong(ByteBuffer::remaining).sum());
         paidNanos = nowNanos + debtNanos + TimeUnit.SECONDS.toNanos(bytes) / BYTES_PER_SECOND;
         return answer;
     }

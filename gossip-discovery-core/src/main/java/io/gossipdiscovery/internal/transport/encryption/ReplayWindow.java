@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.transport.encryption;
 
 import io.gossipdiscovery.model.Address;
-
 import java.util.Arrays;
 
 /**
@@ -22,8 +21,7 @@ final class ReplayWindow {
 
     /** Returns whether the packet with this number arrived before, or is too old to tell. */
     boolean contains(long number) {
-        return number <= latest - SIZE
-                || number <= latest && (arrived[index(number)] & bit(number)) != 0;
+        return number <= latest - SIZE || number <= latest && (arrived[index(number)] & bit(number)) != 0;
     }
 
     void add(long number) {

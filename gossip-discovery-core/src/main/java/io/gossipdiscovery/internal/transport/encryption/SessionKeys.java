@@ -1,15 +1,13 @@
 package io.gossipdiscovery.internal.transport.encryption;
 
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.UUID;
-
 import javax.crypto.Mac;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the AES key of a session from the cluster key and the session id, using HKDF-Expand (RFC
@@ -41,18 +39,16 @@ final class SessionKeys {
      * Returns {@code cached} if it belongs to the given cluster key and session, and otherwise
      * derives the session's key.
      */
-    SessionKey get(EncryptionKey parent, UUID session, @Nullable SessionKey cached)
-            throws GeneralSecurityException {
+    SessionKey get(EncryptionKey parent, UUID session, @Nullable SessionKey cached) throws GeneralSecurityException {
         if (cached != null && cached.parent == parent && cached.session.equals(session)) {
             return cached;
         }
         hmac.init(parent.clusterKey());
         hmac.update(LABEL);
-        hmac.update(
-                ByteBuffer.allocate(Nonces.SESSION_BYTES)
-                        .putLong(session.getMostSignificantBits())
-                        .putLong(session.getLeastSignificantBits())
-                        .array());
+        hmac.update(ByteBuffer.allocate(Nonces.SESSION_BYTES)
+                .putLong(session.getMostSignificantBits())
+                .putLong(session.getLeastSignificantBits())
+                .array());
         hmac.update((byte) 1); // HKDF's block counter; one block is enough
         return new SessionKey(parent, session, new SecretKeySpec(hmac.doFinal(), "AES"));
     }

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.transport.seeds;
 
 import io.gossipdiscovery.model.Address;
-
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,10 +29,7 @@ public final class DefaultSeeds {
         Address usual = Address.of(bound.isV4() ? "127.0.0.1" : "::1", bound.port());
         return Stream.of(bound, usual)
                 .distinct()
-                .flatMap(
-                        host ->
-                                IntStream.rangeClosed(FIRST_PORT, LAST_PORT)
-                                        .mapToObj(host::withPort))
+                .flatMap(host -> IntStream.rangeClosed(FIRST_PORT, LAST_PORT).mapToObj(host::withPort))
                 .map(Address::toString)
                 .toList();
     }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.transport.seeds;
 
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.model.Address;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.transport.seeds;
 
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.model.Address;
-
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -40,11 +39,10 @@ record HostSeed(String host, int port) implements SeedSource {
         Matcher form = FORM.matcher(text);
         int port = form.matches() ? Integer.parseInt(form.group(2)) : 0;
         if (port < 1 || port > 65535) {
-            throw new IllegalArgumentException(
-                    "seeds must be host:port, such as 10.0.0.8:7946, seeds.example:7946 or"
-                            + " [::1]:7946, or srv:name or file:path, but one is '"
-                            + text
-                            + "'");
+            throw new IllegalArgumentException("seeds must be host:port, such as 10.0.0.8:7946, seeds.example:7946 or"
+                    + " [::1]:7946, or srv:name or file:path, but one is '"
+                    + text
+                    + "'");
         }
         return new HostSeed(form.group(1), port);
     }
@@ -77,8 +75,7 @@ record HostSeed(String host, int port) implements SeedSource {
                     .toList();
         } catch (UnknownHostException e) {
             // The JDK reports "host: reason", but on Windows "reason (host)".
-            String detail =
-                    String.valueOf(e.getMessage()).replaceFirst("^([^:]+) \\((.+)\\)$", "$2: $1");
+            String detail = String.valueOf(e.getMessage()).replaceFirst("^([^:]+) \\((.+)\\)$", "$2: $1");
             throw new UncheckedIOException("unknown host " + detail, e);
         }
     }

@@ -2,9 +2,6 @@ package io.gossipdiscovery.internal.transport.seeds;
 
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.model.Address;
-
-import org.slf4j.Logger;
-
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
@@ -14,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
 
 /** Tells which addresses this machine has, and which of them other machines can use. */
 public final class OwnAddresses {
@@ -24,16 +22,14 @@ public final class OwnAddresses {
      * are reserved for examples (RFC 5737 and RFC 3849), so only the default route should match
      * them.
      */
-    private static final List<Address> ANYWHERE =
-            List.of(Address.of("203.0.113.1", 9), Address.of("2001:db8::1", 9));
+    private static final List<Address> ANYWHERE = List.of(Address.of("203.0.113.1", 9), Address.of("2001:db8::1", 9));
 
     private OwnAddresses() {}
 
     /** Returns whether a network interface of this machine has the IP address. */
     public static boolean has(Address address) {
         try {
-            return address.isLoopback()
-                    || NetworkInterface.getByInetAddress(address.inet()) != null;
+            return address.isLoopback() || NetworkInterface.getByInetAddress(address.inet()) != null;
         } catch (SocketException e) {
             return false;
         }
@@ -81,17 +77,14 @@ public final class OwnAddresses {
     private static Optional<Address> firstAddress() {
         try {
             List<Address> all = new ArrayList<>();
-            for (NetworkInterface network :
-                    NetworkInterface.networkInterfaces()
-                            .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
-                            .toList()) {
+            for (NetworkInterface network : NetworkInterface.networkInterfaces()
+                    .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
+                    .toList()) {
                 if (network.isUp()) {
                     network.inetAddresses().forEach(it -> all.add(Address.of(it, 1)));
                 }
             }
-            return all.stream()
-                    .filter(OwnAddresses::isUsable)
-                    .min(Comparator.comparing(it -> !it.isV4()));
+            return all.stream().filter(OwnAddresses::isUsable).min(Comparator.comparing(it -> !it.isV4()));
         } catch (SocketException e) {
             log.debug("Cannot list the network interfaces", e);
             return Optional.empty();
@@ -99,8 +92,6 @@ public final class OwnAddresses {
     }
 
     private static boolean isUsable(Address address) {
-        return !address.isLoopback()
-                && !address.isWildcard()
-                && !address.inet().isLinkLocalAddress();
+        return !address.isLoopback() && !address.isWildcard() && !address.inet().isLinkLocalAddress();
     }
 }

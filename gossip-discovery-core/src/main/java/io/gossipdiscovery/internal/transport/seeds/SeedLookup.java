@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.transport.seeds;
 
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.model.Address;
-
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -18,23 +17,19 @@ import java.util.stream.Collectors;
  * @param isAnyPort whether the addresses are the default ports of some hosts, one of which is
  *     enough for each host
  */
-public record SeedLookup(
-        String source, List<Address> addresses, String failure, boolean isAnyPort) {
+public record SeedLookup(String source, List<Address> addresses, String failure, boolean isAnyPort) {
 
     static SeedLookup of(SeedSource source, List<Address> addresses, String failure) {
         return new SeedLookup(
-                source.toString(),
-                addresses,
-                failure,
-                source instanceof HostSeed it && it.hasAnyDefaultPort());
+                source.toString(), addresses, failure, source instanceof HostSeed it && it.hasAnyDefaultPort());
     }
 
     /** Returns the addresses that are still missing, given those that have been reached. */
     public List<Address> missing(Predicate<Address> isReached) {
-        Function<Address, Address> target =
-                it -> isAnyPort ? it.withPort(DefaultSeeds.FIRST_PORT) : it;
-        Set<Address> reached =
-                addresses.stream().filter(isReached).map(target).collect(Collectors.toSet());
-        return addresses.stream().filter(it -> !reached.contains(target.apply(it))).toList();
+        Function<Address, Address> target = it -> isAnyPort ? it.withPort(DefaultSeeds.FIRST_PORT) : it;
+        Set<Address> reached = addresses.stream().filter(isReached).map(target).collect(Collectors.toSet());
+        return addresses.stream()
+                .filter(it -> !reached.contains(target.apply(it)))
+                .toList();
     }
 }

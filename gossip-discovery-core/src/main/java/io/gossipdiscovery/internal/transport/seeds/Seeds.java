@@ -3,9 +3,6 @@ package io.gossipdiscovery.internal.transport.seeds;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.model.Address;
-
-import org.slf4j.Logger;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
 
 /**
  * Combines seed sources and caches the latest result of each. If a source fails, its previous
@@ -66,9 +64,7 @@ public final class Seeds implements SeedSource {
 
     /** Parses a seed of the form {@code host:port} or {@code srv:name}. */
     static SeedSource parseName(String text) {
-        return text.startsWith(SRV)
-                ? new SrvSeed(text.substring(SRV.length()), "dns:")
-                : HostSeed.of(text);
+        return text.startsWith(SRV) ? new SrvSeed(text.substring(SRV.length()), "dns:") : HostSeed.of(text);
     }
 
     /**
@@ -79,7 +75,8 @@ public final class Seeds implements SeedSource {
      *     seeds
      */
     public static Seeds of(List<String> texts, List<SeedSource> more) {
-        return new Seeds(Stream.concat(texts.stream().map(Seeds::parse), more.stream()).toList());
+        return new Seeds(
+                Stream.concat(texts.stream().map(Seeds::parse), more.stream()).toList());
     }
 
     /** Looks seeds up once, which blocks. Returns no address for a seed whose lookup fails. */
@@ -109,7 +106,9 @@ public final class Seeds implements SeedSource {
     @Override
     public List<Address> resolve() {
         resolve(Runnable::run, found -> {});
-        return addresses().stream().sorted(Comparator.comparingInt(Address::port)).toList();
+        return addresses().stream()
+                .sorted(Comparator.comparingInt(Address::port))
+                .toList();
     }
 
     /**
@@ -126,11 +125,10 @@ public final class Seeds implements SeedSource {
         for (Source source : sources) {
             if (!source.isLiteral() && source.isLookingUp.compareAndSet(false, true)) {
                 try {
-                    executor.execute(
-                            () -> {
-                                source.lookUp();
-                                report(found);
-                            });
+                    executor.execute(() -> {
+                        source.lookUp();
+                        report(found);
+                    });
                 } catch (RuntimeException | Error e) {
                     source.isLookingUp.set(false);
                     throw e;

@@ -2,13 +2,11 @@ package io.gossipdiscovery.internal.transport.seeds;
 
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.model.Address;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
-
 import javax.naming.NamingException;
 import javax.naming.directory.Attribute;
 import javax.naming.directory.InitialDirContext;
@@ -23,10 +21,9 @@ import javax.naming.directory.InitialDirContext;
  */
 record SrvSeed(String name, String servers) implements SeedSource {
     /** DNS query timeouts: 1 s for the first attempt, 2 s for the retry. */
-    private static final Map<String, String> TIMEOUTS =
-            Map.of(
-                    "com.sun.jndi.dns.timeout.initial", "1000",
-                    "com.sun.jndi.dns.timeout.retries", "2");
+    private static final Map<String, String> TIMEOUTS = Map.of(
+            "com.sun.jndi.dns.timeout.initial", "1000",
+            "com.sun.jndi.dns.timeout.retries", "2");
 
     SrvSeed {
         if (!name.matches(HostSeed.NAME)) {
@@ -41,10 +38,9 @@ record SrvSeed(String name, String servers) implements SeedSource {
     @Override
     public List<Address> resolve() {
         try {
-            Attribute records =
-                    new InitialDirContext(new Hashtable<>(TIMEOUTS))
-                            .getAttributes(servers + "/" + name, new String[] {"SRV"})
-                            .get("SRV");
+            Attribute records = new InitialDirContext(new Hashtable<>(TIMEOUTS))
+                    .getAttributes(servers + "/" + name, new String[] {"SRV"})
+                    .get("SRV");
             return records == null ? List.of() : Seeds.resolveAll(hosts(records));
         } catch (NamingException e) {
             throw new IllegalStateException("no SRV records: " + e.getMessage(), e);

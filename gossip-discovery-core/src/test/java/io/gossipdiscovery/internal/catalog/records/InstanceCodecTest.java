@@ -4,11 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -18,6 +13,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * These tests find the fields of {@link Instance} by reflection. If you add one, they fail until it
@@ -28,22 +26,18 @@ class InstanceCodecTest {
     private static final Instance BARE = Instance.of("a", "a", "a", 1);
 
     /** Differs from {@link #BARE} in every field. */
-    private static final Instance COMPLETE =
-            Instance.of("Orders", "orders-1", "10.0.0.1", 8080)
-                    .withSecure(true)
-                    .withStatus(InstanceStatus.DRAINING)
-                    .withVersion("2.0")
-                    .withMetadata(Map.of("zone", "ä"))
-                    .withRemote(new Instance.Remote("us", false, true, 200));
+    private static final Instance COMPLETE = Instance.of("Orders", "orders-1", "10.0.0.1", 8080)
+            .withSecure(true)
+            .withStatus(InstanceStatus.DRAINING)
+            .withVersion("2.0")
+            .withMetadata(Map.of("zone", "ä"))
+            .withRemote(new Instance.Remote("us", false, true, 200));
 
     private final List<String> dropped = new ArrayList<>();
 
     static Stream<Field> fields() {
         return Stream.of(Instance.class.getDeclaredFields())
-                .filter(
-                        it ->
-                                Modifier.isFinal(it.getModifiers())
-                                        && !Modifier.isStatic(it.getModifiers()))
+                .filter(it -> Modifier.isFinal(it.getModifiers()) && !Modifier.isStatic(it.getModifiers()))
                 .peek(it -> it.setAccessible(true));
     }
 
@@ -58,14 +52,12 @@ class InstanceCodecTest {
 
     @ParameterizedTest
     @MethodSource("fields")
-    void aChangeOfAnyFieldIsNoticedAndKeepsTheOthers(Field field)
-            throws ReflectiveOperationException {
-        Method with =
-                Stream.of(Instance.class.getMethods())
-                        .filter(it -> it.getName().equalsIgnoreCase("with" + field.getName()))
-                        .filter(it -> it.getParameterCount() == 1)
-                        .findFirst()
-                        .orElseThrow();
+    void aChangeOfAnyFieldIsNoticedAndKeepsTheOthers(Field field) throws ReflectiveOperationException {
+        Method with = Stream.of(Instance.class.getMethods())
+                .filter(it -> it.getName().equalsIgnoreCase("with" + field.getName()))
+                .filter(it -> it.getParameterCount() == 1)
+                .findFirst()
+                .orElseThrow();
         Instance changed = (Instance) with.invoke(BARE, field.get(COMPLETE));
 
         assertThat(changed).isNotEqualTo(BARE).doesNotHaveToString(BARE.toString());
@@ -92,7 +84,8 @@ class InstanceCodecTest {
     }
 
     private List<Instance> decode(byte[]... parts) {
-        ByteBuffer all = ByteBuffer.allocate(Stream.of(parts).mapToInt(it -> it.length).sum());
+        ByteBuffer all =
+                ByteBuffer.allocate(Stream.of(parts).mapToInt(it -> it.length).sum());
         Stream.of(parts).forEach(all::put);
         return InstanceCodec.decodeAll(all.array(), 3, dropped::add);
     }

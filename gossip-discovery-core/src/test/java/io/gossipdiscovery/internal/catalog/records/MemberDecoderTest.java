@@ -18,11 +18,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -31,6 +26,9 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node decodes when the records of a member change. */
 class MemberDecoderTest {
@@ -47,24 +45,21 @@ class MemberDecoderTest {
         Member before = node.member(OWNER);
         Member other = node.member(OTHER);
 
-        announce(
-                List.of(own("b"), own("c").withVersion("2")),
-                List.of(external("x"), external("y"), external("z")));
+        announce(List.of(own("b"), own("c").withVersion("2")), List.of(external("x"), external("y"), external("z")));
 
         Member after = node.member(OWNER);
         assertThat(after.instances()).containsExactly(own("b"), own("c").withVersion("2"));
-        assertThat(after.externalInstances())
-                .containsExactly(external("x"), external("y"), external("z"));
+        assertThat(after.externalInstances()).containsExactly(external("x"), external("y"), external("z"));
         assertThat(after.instances().get(0)).isSameAs(before.instances().get(1));
-        assertThat(after.externalInstances().get(2)).isSameAs(before.externalInstances().get(1));
+        assertThat(after.externalInstances().get(2))
+                .isSameAs(before.externalInstances().get(1));
         assertThat(node.member(OTHER)).isSameAs(other);
     }
 
     @Test
     void anInstanceInALaneHasItsOwnKindOfRecord() {
         NodeMetadata inLane =
-                NodeMetadata.first(Map.of(NodeMetadata.LANE, "pr-42"))
-                        .next(List.of(own("a").withHost("127.0.0.1")));
+                NodeMetadata.first(Map.of(NodeMetadata.LANE, "pr-42")).next(List.of(own("a").withHost("127.0.0.1")));
 
         assertThat(TestRecords.records(inLane).records())
                 .extracting(it -> it.key().kind())
@@ -98,14 +93,15 @@ class MemberDecoderTest {
         List<String> ids = new ArrayList<>(List.of("a", "b", "c", "d", "e", "f"));
         for (int i = 0; i < 200; i++) {
             Collections.shuffle(ids, random);
-            List<Instance> own =
-                    ids.stream().limit(random.nextInt(7)).map(MemberDecoderTest::own).toList();
-            List<ExternalInstance> external =
-                    ids.stream()
-                            .skip(random.nextInt(7))
-                            .sorted()
-                            .map(MemberDecoderTest::external)
-                            .toList();
+            List<Instance> own = ids.stream()
+                    .limit(random.nextInt(7))
+                    .map(MemberDecoderTest::own)
+                    .toList();
+            List<ExternalInstance> external = ids.stream()
+                    .skip(random.nextInt(7))
+                    .sorted()
+                    .map(MemberDecoderTest::external)
+                    .toList();
 
             announce(own, external);
 
@@ -121,8 +117,7 @@ class MemberDecoderTest {
         receive(node, garbage(RecordCodec.INSTANCE, 1), valid, garbage(RecordCodec.LINK, 1));
 
         assertThat(node.member(OWNER).instances()).containsExactly(own("a"));
-        assertThat(node.rejections)
-                .containsExactly(DropReason.INVALID_INSTANCE, DropReason.INVALID_INSTANCE);
+        assertThat(node.rejections).containsExactly(DropReason.INVALID_INSTANCE, DropReason.INVALID_INSTANCE);
         TestNode second = TestNode.withMembers(OWNER, OTHER);
         version = 0;
         receive(second, garbage(RecordCodec.INSTANCE, 2), valid, garbage(RecordCodec.LINK, 1));
@@ -161,27 +156,22 @@ class MemberDecoderTest {
         IntStream.range(0, 200).forEach(i -> entries.put("" + i, ""));
         Instance instance = own("a").withMetadata(entries);
 
-        assertThat(
-                        List.of(
-                                record(RecordCodec.LABELS, 0, new RecordCodec.Labels(entries)),
-                                record(RecordCodec.INSTANCE, 0, instance),
-                                record(
-                                        RecordCodec.EXTERNAL_INSTANCE,
-                                        0,
-                                        new ExternalInstance(
-                                                instance, ExternalState.BESIDE, 1, false))))
+        assertThat(List.of(
+                        record(RecordCodec.LABELS, 0, new RecordCodec.Labels(entries)),
+                        record(RecordCodec.INSTANCE, 0, instance),
+                        record(
+                                RecordCodec.EXTERNAL_INSTANCE,
+                                0,
+                                new ExternalInstance(instance, ExternalState.BESIDE, 1, false))))
                 .allMatch(it -> RecordCodec.HINTS.decodedBytes(it) > 200 * 150);
     }
 
     private void announce(List<Instance> own, List<ExternalInstance> external) {
-        receive(
-                node,
-                encoder.encode(own, external, List.of(), List.of()).toArray(MetadataRecord[]::new));
+        receive(node, encoder.encode(own, external, List.of(), List.of()).toArray(MetadataRecord[]::new));
     }
 
     private void receive(TestNode receiver, MetadataRecord... records) {
-        MemberMetadata metadata =
-                new MemberMetadata(++version, WireVersions.CURRENT, List.of(records));
+        MemberMetadata metadata = new MemberMetadata(++version, WireVersions.CURRENT, List.of(records));
         receiver.receive(OWNER, metadata.toRumor(OWNER));
     }
 

@@ -9,14 +9,12 @@ import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
-
-import org.junit.jupiter.api.Test;
-
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 
 /** The problems of a node in its metadata. */
 class ProblemRecordTest {
@@ -28,21 +26,20 @@ class ProblemRecordTest {
 
     @Test
     void theLongestProblemsOfAllKindsFitAndAreReadAgain() {
-        List<NodeProblem> all =
-                Arrays.stream(ProblemKind.values())
-                        .filter(ProblemKind::isAnnounced)
-                        .map(kind -> new NodeProblem(kind, "\u20ac\n".repeat(500)))
-                        .toList();
+        List<NodeProblem> all = Arrays.stream(ProblemKind.values())
+                .filter(ProblemKind::isAnnounced)
+                .map(kind -> new NodeProblem(kind, "\u20ac\n".repeat(500)))
+                .toList();
 
-        assertThat(encode(all).length - encode(List.of()).length)
-                .isLessThanOrEqualTo(Limits.PROBLEM_BYTES);
-        assertThat(decode(encode(all))).isEqualTo(all).allMatch(it -> it.detail().matches("[?.]+"));
+        assertThat(encode(all).length - encode(List.of()).length).isLessThanOrEqualTo(Limits.PROBLEM_BYTES);
+        assertThat(decode(encode(all)))
+                .isEqualTo(all)
+                .allMatch(it -> it.detail().matches("[?.]+"));
     }
 
     @Test
     void aDeltaAddsAndRemovesProblems() {
-        Rumor.Metadata before =
-                new Rumor.Metadata(TestNode.SELF, 1, encode(List.of(OPEN, BLOCKED)));
+        Rumor.Metadata before = new Rumor.Metadata(TestNode.SELF, 1, encode(List.of(OPEN, BLOCKED)));
         Rumor.Metadata after = new Rumor.Metadata(TestNode.SELF, 2, encode(List.of(OPEN)));
 
         MemberMetadata result = MemberMetadata.read(before).apply(TestRecords.delta(before, after));
@@ -71,8 +68,7 @@ class ProblemRecordTest {
     }
 
     private static byte[] encode(List<NodeProblem> problems) {
-        return TestRecords.encode(
-                new NodeMetadata(1, new TreeMap<>(), List.of(), List.of(), List.of(), problems));
+        return TestRecords.encode(new NodeMetadata(1, new TreeMap<>(), List.of(), List.of(), List.of(), problems));
     }
 
     private List<NodeProblem> decode(byte[] content) {

@@ -7,7 +7,6 @@ import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -34,17 +33,15 @@ public final class TestRecords {
         MemberMetadata records = MemberMetadata.read(new Rumor.Metadata(OWNER, version, content));
         return records == null
                 ? null
-                : new DecodedRecords()
-                        .update(records, InstanceHostValidator.at(OWNER.address()), dropped);
+                : new DecodedRecords().update(records, InstanceHostValidator.at(OWNER.address()), dropped);
     }
 
     /** Returns the delta between two versions. */
     public static Rumor.MetadataDelta delta(Rumor.Metadata from, Rumor.Metadata to) {
         MemberMetadata after = MemberMetadata.read(to);
-        List<RecordKey> keys =
-                after.changesSince(MemberMetadata.read(from)).stream()
-                        .map(MemberMetadata.Difference::key)
-                        .toList();
+        List<RecordKey> keys = after.changesSince(MemberMetadata.read(from)).stream()
+                .map(MemberMetadata.Difference::key)
+                .toList();
         return after.toDelta(to.about(), from.version(), keys);
     }
 }

@@ -12,16 +12,14 @@ import io.gossipdiscovery.internal.transport.ProtocolDriver;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 class SupervisorTest implements Supervisor.Owner, ProtocolDriver.Owner {
     private final CompletableFuture<Void> release = new CompletableFuture<>();
@@ -33,11 +31,8 @@ class SupervisorTest implements Supervisor.Owner, ProtocolDriver.Owner {
         InetAddress ip = InetAddress.getLoopbackAddress();
         Transport transport = Network.SOCKETS.bind(eventLoop, ip, 0);
         NodeId self = new NodeId(Address.of(ip, transport.port()), 1);
-        supervisor =
-                new Supervisor(
-                        new ProtocolRuntime(
-                                NodeConfig.local(), self, eventLoop, transport, List.of(), this),
-                        this);
+        supervisor = new Supervisor(
+                new ProtocolRuntime(NodeConfig.local(), self, eventLoop, transport, List.of(), this), this);
         supervisor.start();
     }
 
@@ -52,20 +47,16 @@ class SupervisorTest implements Supervisor.Owner, ProtocolDriver.Owner {
         assertThat(supervisor.failure()).isEmpty();
 
         supervisor.command((swim, now) -> release.join());
-        Await.until(
-                "it counts as stuck",
-                () -> {
-                    supervisor.checkProgress();
-                    return supervisor.failure().isPresent();
-                });
+        Await.until("it counts as stuck", () -> {
+            supervisor.checkProgress();
+            return supervisor.failure().isPresent();
+        });
 
         release.complete(null);
-        Await.until(
-                "it works again",
-                () -> {
-                    supervisor.checkProgress();
-                    return supervisor.failure().isEmpty();
-                });
+        Await.until("it works again", () -> {
+            supervisor.checkProgress();
+            return supervisor.failure().isEmpty();
+        });
     }
 
     @Override

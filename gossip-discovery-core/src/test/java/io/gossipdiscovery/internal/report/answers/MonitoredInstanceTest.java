@@ -12,15 +12,13 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 
 /** Which instances Spring Boot Admin and Prometheus get. */
 class MonitoredInstanceTest {
@@ -77,21 +75,18 @@ class MonitoredInstanceTest {
 
     @Test
     void aTargetComesFromTheManagementMetadata() {
-        runs(
-                instance("stock-1", 8080)
-                        .withMetadata(
-                                Map.of(
-                                        "management.address", "fd00::7",
-                                        "management.port", "9090",
-                                        "management.scheme", "https",
-                                        "management.context-path", "/",
-                                        "grün/1", "x")));
+        runs(instance("stock-1", 8080)
+                .withMetadata(Map.of(
+                        "management.address", "fd00::7",
+                        "management.port", "9090",
+                        "management.scheme", "https",
+                        "management.context-path", "/",
+                        "grün/1", "x")));
         runs(instance("plain", 8081));
         runs(instance("without-actuator", 8082).withMetadata(Map.of("management.port", "-1")));
 
         List<Map<String, Object>> groups =
-                PrometheusTargets.of(
-                        MonitoredInstance.list(new CatalogKeeper().update(members, 0), ended, NOW));
+                PrometheusTargets.of(MonitoredInstance.list(new CatalogKeeper().update(members, 0), ended, NOW));
 
         assertThat(groups)
                 .map(it -> it.get("targets"))

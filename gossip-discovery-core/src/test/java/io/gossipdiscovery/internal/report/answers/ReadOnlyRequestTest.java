@@ -27,9 +27,6 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.ProblemKind;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -40,40 +37,38 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /** The bytes of the requests of read-only clients and of their answers. */
 class ReadOnlyRequestTest {
-    private static final NodeId NODE =
-            new NodeId(Address.parse("10.0.0.1:7946"), 0x0102030405060708L);
+    private static final NodeId NODE = new NodeId(Address.parse("10.0.0.1:7946"), 0x0102030405060708L);
     private static final String NODE_BYTES = "040a0000011f0a0102030405060708";
     private static final String NEW_FIELD = "ff0203";
 
     @Test
     void eachRequestHasItsBytes() {
-        Map<ReadOnlyRequest<?>, String> requests =
-                Map.of(
-                        new ReadOnlyRequest.Traffic(),
-                        "0100",
-                        new ReadOnlyRequest.Details(NODE.address()),
-                        "0207040a0000011f0a",
-                        new ReadOnlyRequest.Terminated(),
-                        "0300",
-                        new ReadOnlyRequest.Report(),
-                        "0400",
-                        new ReadOnlyRequest.Selections(Optional.empty()),
-                        "050100",
-                        new ReadOnlyRequest.Selections(Optional.of("s")),
-                        "0503010173",
-                        new ReadOnlyRequest.Calls(7),
-                        "060107",
-                        new ReadOnlyRequest.Diagnose(),
-                        "0700");
+        Map<ReadOnlyRequest<?>, String> requests = Map.of(
+                new ReadOnlyRequest.Traffic(),
+                "0100",
+                new ReadOnlyRequest.Details(NODE.address()),
+                "0207040a0000011f0a",
+                new ReadOnlyRequest.Terminated(),
+                "0300",
+                new ReadOnlyRequest.Report(),
+                "0400",
+                new ReadOnlyRequest.Selections(Optional.empty()),
+                "050100",
+                new ReadOnlyRequest.Selections(Optional.of("s")),
+                "0503010173",
+                new ReadOnlyRequest.Calls(7),
+                "060107",
+                new ReadOnlyRequest.Diagnose(),
+                "0700");
 
-        requests.forEach(
-                (request, hex) -> {
-                    assertThat(request.encode()).isEqualTo(bytes(hex));
-                    assertThat(ReadOnlyRequest.decode(bytes(hex))).contains(request);
-                });
+        requests.forEach((request, hex) -> {
+            assertThat(request.encode()).isEqualTo(bytes(hex));
+            assertThat(ReadOnlyRequest.decode(bytes(hex))).contains(request);
+        });
     }
 
     @Test
@@ -101,8 +96,7 @@ class ReadOnlyRequestTest {
                 new ReadOnlyRequest.Details(NODE.address()),
                 Optional.of(new MemberDetails(NODE, MemberStatus.LEFT, List.of(step))),
                 more -> "01" + NODE_BYTES + "0301" + group("0000000000001122010161" + more) + more);
-        assertFormat(
-                new ReadOnlyRequest.Details(NODE.address()), Optional.empty(), more -> "00" + more);
+        assertFormat(new ReadOnlyRequest.Details(NODE.address()), Optional.empty(), more -> "00" + more);
     }
 
     @Test
@@ -110,127 +104,78 @@ class ReadOnlyRequestTest {
         CallWindow window = new CallWindow();
         window.stopTiming(window.startTiming(0), 1_000_000);
         IntStream.of(302, 404, 429, 500).forEach(it -> window.addServed(it, 0));
-        var failures =
-                new ServedRequests.RecentFailures(
-                        new ServedRequests.Failure("G", "/", 500, "E"), List.of(9));
+        var failures = new ServedRequests.RecentFailures(new ServedRequests.Failure("G", "/", 500, "E"), List.of(9));
         CallReport.Fault fault = new CallReport.Fault("h", 80, InstanceFault.REFUSED);
         CallReport.Callee callee =
-                new CallReport.Callee(
-                        "s", CallSeries.EMPTY, 6, Symptom.TIMEOUT, "w", List.of(fault), true);
+                new CallReport.Callee("s", CallSeries.EMPTY, 6, Symptom.TIMEOUT, "w", List.of(fault), true);
 
         assertFormat(
                 new ReadOnlyRequest.Calls(7),
-                new CallReport(
-                        "a",
-                        List.of(callee),
-                        window.series(0, 10_000_000_000L),
-                        List.of(failures),
-                        true),
-                more ->
-                        "016101"
-                                + group(
-                                        "01730000"
-                                                + "0601"
-                                                + "0177"
-                                                + "01"
-                                                + group("0168005002" + more)
-                                                + "01"
-                                                + more)
-                                + "010a05"
-                                + "5f040102010101"
-                                + "01"
-                                + "01"
-                                + group("0147012ff40301450109" + more)
-                                + "01"
-                                + more);
+                new CallReport("a", List.of(callee), window.series(0, 10_000_000_000L), List.of(failures), true),
+                more -> "016101"
+                        + group("01730000" + "0601" + "0177" + "01" + group("0168005002" + more) + "01" + more)
+                        + "010a05"
+                        + "5f040102010101"
+                        + "01"
+                        + "01"
+                        + group("0147012ff40301450109" + more)
+                        + "01"
+                        + more);
     }
 
     @Test
     void aDiagnosisHasItsBytesAndCanGetFields() {
         Instant time = Instant.ofEpochMilli(7);
         String timeBytes = "0000000000000007";
-        Problem problem =
-                new Problem(
-                        ProblemKind.FALLBACK,
-                        "s",
-                        Problem.Severity.CRITICAL,
-                        "a",
-                        "b",
-                        time,
-                        "0",
-                        List.of("s"),
-                        List.of("c"));
+        Problem problem = new Problem(
+                ProblemKind.FALLBACK, "s", Problem.Severity.CRITICAL, "a", "b", time, "0", List.of("s"), List.of("c"));
         var figures = new CallGraph.Metrics(9, 8, 7, 6, 5, 4, 3, 2, 1);
         var chart = new CallGraph.Chart(time, List.of(5L), List.of(4L), List.of(3L), List.of(2L));
         var fault = new CallGraph.FaultyInstance("i", InstanceFault.REFUSED);
-        CallGraph graph =
-                new CallGraph(
+        CallGraph graph = new CallGraph(
+                time,
+                3,
+                2,
+                List.of(new CallGraph.Missing("m", "a", CallGraph.Gap.INVALID)),
+                time,
+                List.of(new CallGraph.Edge("c", "s", 2, true, figures, time, List.of(fault))),
+                List.of(new CallGraph.ServiceMetrics(
+                        "s",
+                        CallGraph.Source.INSTANCES,
+                        true,
+                        figures,
                         time,
-                        3,
-                        2,
-                        List.of(new CallGraph.Missing("m", "a", CallGraph.Gap.INVALID)),
-                        time,
-                        List.of(
-                                new CallGraph.Edge(
-                                        "c", "s", 2, true, figures, time, List.of(fault))),
-                        List.of(
-                                new CallGraph.ServiceMetrics(
-                                        "s",
-                                        CallGraph.Source.INSTANCES,
-                                        true,
-                                        figures,
-                                        time,
-                                        chart,
-                                        List.of(new CallGraph.ServedMetrics("v", figures)),
-                                        List.of())));
-        UnaryOperator<String> problemBytes =
-                more ->
-                        group(
-                                "0846414c4c4241434b"
-                                        + "01730101610162"
-                                        + "01"
-                                        + timeBytes
-                                        + "0130"
-                                        + "010173"
-                                        + "010163"
-                                        + more);
+                        chart,
+                        List.of(new CallGraph.ServedMetrics("v", figures)),
+                        List.of())));
+        UnaryOperator<String> problemBytes = more ->
+                group("0846414c4c4241434b" + "01730101610162" + "01" + timeBytes + "0130" + "010173" + "010163" + more);
         UnaryOperator<String> edgeBytes =
-                more ->
-                        group(
-                                "016301730201090807060504030201"
-                                        + timeBytes
-                                        + "01"
-                                        + group("016902" + more)
-                                        + more);
+                more -> group("016301730201090807060504030201" + timeBytes + "01" + group("016902" + more) + more);
 
         assertFormat(
                 new ReadOnlyRequest.Diagnose(),
                 Optional.of(new Diagnosis(List.of(problem), graph)),
-                more ->
-                        "0101"
-                                + problemBytes.apply(more)
+                more -> "0101"
+                        + problemBytes.apply(more)
+                        + "01"
+                        + group(timeBytes
+                                + "030201"
+                                + group("016d016102" + more)
+                                + timeBytes
                                 + "01"
-                                + group(
-                                        timeBytes
-                                                + "030201"
-                                                + group("016d016102" + more)
-                                                + timeBytes
-                                                + "01"
-                                                + edgeBytes.apply(more)
-                                                + "01"
-                                                + group(
-                                                        "01730101090807060504030201"
-                                                                + timeBytes
-                                                                + timeBytes
-                                                                + "0105010401030102"
-                                                                + "01"
-                                                                + group(
-                                                                        "0176090807060504030201"
-                                                                                + more)
-                                                                + "00"
-                                                                + more)
-                                                + more)
-                                + more);
+                                + edgeBytes.apply(more)
+                                + "01"
+                                + group("01730101090807060504030201"
+                                        + timeBytes
+                                        + timeBytes
+                                        + "0105010401030102"
+                                        + "01"
+                                        + group("0176090807060504030201" + more)
+                                        + "00"
+                                        + more)
+                                + more)
+                        + more);
         assertFormat(new ReadOnlyRequest.Diagnose(), Optional.empty(), more -> "00" + more);
     }
 
@@ -245,21 +190,18 @@ class ReadOnlyRequestTest {
 
     @Test
     void aStatusOfALaterReleaseCountsAsSuspect() {
-        assertThat(
-                        new ReadOnlyRequest.Details(NODE.address())
-                                .decodeResponse(bytes("01" + NODE_BYTES + "0900")))
+        assertThat(new ReadOnlyRequest.Details(NODE.address()).decodeResponse(bytes("01" + NODE_BYTES + "0900")))
                 .contains(Optional.of(new MemberDetails(NODE, MemberStatus.SUSPECT, List.of())));
     }
 
     @Test
     void aTerminatedInstanceHasItsBytesAndCanGetFields() {
-        TerminatedInstance ended =
-                new TerminatedInstance(
-                        NODE,
-                        Instance.of("s", "s", "s", 8080).withVersion("s"),
-                        TerminatedInstance.Cause.DIED,
-                        Instant.ofEpochMilli(0x1122),
-                        FailureEvidence.FROZEN);
+        TerminatedInstance ended = new TerminatedInstance(
+                NODE,
+                Instance.of("s", "s", "s", 8080).withVersion("s"),
+                TerminatedInstance.Cause.DIED,
+                Instant.ofEpochMilli(0x1122),
+                FailureEvidence.FROZEN);
         String instance = group("017301730001731f900000017300");
 
         assertFormat(
@@ -271,10 +213,7 @@ class ReadOnlyRequestTest {
     @Test
     void aReportHasItsBytesAndCanGetFields() {
         NodeReport report =
-                new NodeReport(
-                        new TreeMap<>(Map.of("k", "v")),
-                        List.of(new Instance.Key("s", "i")),
-                        List.of("n"));
+                new NodeReport(new TreeMap<>(Map.of("k", "v")), List.of(new Instance.Key("s", "i")), List.of("n"));
 
         assertFormat(
                 new ReadOnlyRequest.Report(),
@@ -286,58 +225,38 @@ class ReadOnlyRequestTest {
     void selectionsHaveTheirBytesAndCanGetFields() {
         Instance up = Instance.of("s", "a", "h", 80);
         Instance down = up.withId("b").withStatus(InstanceStatus.DOWN);
-        Member member =
-                new Member(
-                        NODE,
-                        MemberStatus.ALIVE,
-                        1,
-                        Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(up, down))));
+        Member member = new Member(
+                NODE, MemberStatus.ALIVE, 1, Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(up, down))));
         Catalog catalog = new CatalogKeeper().update(List.of(member), 0);
         ReadOnlyRequest.Selections request = new ReadOnlyRequest.Selections(Optional.empty());
-        UnaryOperator<String> hex =
-                more ->
-                        String.join(
-                                "",
-                                "01040a0000011f0a", // the live members
-                                "02", // the entries
-                                group(
-                                        NODE_BYTES
-                                                + "0d01730161000168005000000000"
-                                                + "025550"
-                                                + "010000"
-                                                + more),
-                                group(
-                                        NODE_BYTES
-                                                + "0d01730162000168005000040000"
-                                                + "04444f574e"
-                                                + "010000"
-                                                + more),
-                                "%02x".formatted(catalog.version()),
-                                "010173" + "00" + "00", // the names, no sites, and no home
-                                "010173",
-                                group(
-                                        "020001"
-                                                + "00"
-                                                + "01"
-                                                + group("00000000" + more)
-                                                + "0100"
-                                                + "010104444f574e"
-                                                + "00"
-                                                + "00"
-                                                + "00"
-                                                + more),
-                                "00", // no lanes
-                                more);
+        UnaryOperator<String> hex = more -> String.join(
+                "",
+                "01040a0000011f0a", // the live members
+                "02", // the entries
+                group(NODE_BYTES + "0d01730161000168005000000000" + "025550" + "010000" + more),
+                group(NODE_BYTES + "0d01730162000168005000040000" + "04444f574e" + "010000" + more),
+                "%02x".formatted(catalog.version()),
+                "010173" + "00" + "00", // the names, no sites, and no home
+                "010173",
+                group("020001"
+                        + "00"
+                        + "01"
+                        + group("00000000" + more)
+                        + "0100"
+                        + "010104444f574e"
+                        + "00"
+                        + "00"
+                        + "00"
+                        + more),
+                "00", // no lanes
+                more);
 
-        assertThat(
-                        request.encodeResponse(
-                                NodeSelections.of(List.of(member), catalog, Optional.empty())))
+        assertThat(request.encodeResponse(NodeSelections.of(List.of(member), catalog, Optional.empty())))
                 .isEqualTo(bytes(hex.apply("")));
-        Selection selection =
-                request.decodeResponse(bytes(hex.apply(NEW_FIELD)))
-                        .orElseThrow()
-                        .catalog()
-                        .select("S");
+        Selection selection = request.decodeResponse(bytes(hex.apply(NEW_FIELD)))
+                .orElseThrow()
+                .catalog()
+                .select("S");
         assertThat(selection.instances()).containsExactly(up);
         assertThat(selection.candidates()).isEqualTo(catalog.select("s").candidates());
         assertThat(selection.leftOut()).isEqualTo(catalog.select("s").leftOut());
@@ -352,16 +271,12 @@ class ReadOnlyRequestTest {
     void aReaderRoutesAroundTheInstancesThatItCannotUse() {
         Instance local = Instance.of("s", "a", "127.0.0.1", 80);
         Instance draining = Instance.of("s", "b", "h", 80).withStatus(InstanceStatus.DRAINING);
-        Member member =
-                new Member(
-                        NODE,
-                        MemberStatus.ALIVE,
-                        1,
-                        Optional.of(
-                                new NodeMetadata(1, new TreeMap<>(), List.of(local, draining))));
-        ReportedCatalog reported =
-                ReportedCatalog.of(
-                        new CatalogKeeper().update(List.of(member), 0), Optional.empty());
+        Member member = new Member(
+                NODE,
+                MemberStatus.ALIVE,
+                1,
+                Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(local, draining))));
+        ReportedCatalog reported = ReportedCatalog.of(new CatalogKeeper().update(List.of(member), 0), Optional.empty());
 
         Catalog usable = reported.without(it -> it.instance().equals(local));
 
@@ -371,13 +286,13 @@ class ReadOnlyRequestTest {
     }
 
     /** Checks an answer's bytes, which a function returns with further fields in each group. */
-    private static <A> void assertFormat(
-            ReadOnlyRequest<A> request, A answer, UnaryOperator<String> hex) {
+    private static <A> void assertFormat(ReadOnlyRequest<A> request, A answer, UnaryOperator<String> hex) {
         byte[] today = bytes(hex.apply(""));
         assertThat(request.encodeResponse(answer)).isEqualTo(today);
         assertThat(request.decodeResponse(today)).contains(answer);
         assertThat(request.decodeResponse(bytes(hex.apply(NEW_FIELD)))).contains(answer);
-        assertThat(request.decodeResponse(Arrays.copyOf(today, today.length - 1))).isEmpty();
+        assertThat(request.decodeResponse(Arrays.copyOf(today, today.length - 1)))
+                .isEmpty();
     }
 
     private static String group(String fields) {

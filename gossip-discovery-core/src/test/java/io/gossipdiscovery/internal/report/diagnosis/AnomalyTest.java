@@ -17,13 +17,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.ProblemKind;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,6 +28,11 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pods of one application call one service at random moments, in virtual time. */
 class AnomalyTest {
@@ -43,8 +41,7 @@ class AnomalyTest {
 
     private final Random random = new Random(1);
     private final Map<Member, Balancer<String>> pods = new LinkedHashMap<>();
-    private final PriorityQueue<Running> running =
-            new PriorityQueue<>(Comparator.comparingLong(Running::end));
+    private final PriorityQueue<Running> running = new PriorityQueue<>(Comparator.comparingLong(Running::end));
     private long now;
     private double rate;
     private double errors;
@@ -61,13 +58,10 @@ class AnomalyTest {
         errors = share;
         pass(limit);
 
-        assertThat(anomalies())
-                .singleElement()
-                .satisfies(
-                        it -> {
-                            assertThat(it.stated.value()).isCloseTo(share, within(share / 2));
-                            assertThat(it.isCritical()).isEqualTo(share > 0.5);
-                        });
+        assertThat(anomalies()).singleElement().satisfies(it -> {
+            assertThat(it.stated.value()).isCloseTo(share, within(share / 2));
+            assertThat(it.isCritical()).isEqualTo(share > 0.5);
+        });
 
         errors = 0;
         pass(Math.max(limit, 35));
@@ -102,13 +96,7 @@ class AnomalyTest {
     }
 
     @ParameterizedTest(name = "from {0} to {1}")
-    @CsvSource({
-        "0, 1, true",
-        "0.4, 1, true",
-        "0.6, 1, true",
-        "0.03, 0.3, true",
-        "0.05, 0.08, false",
-        "0.9, 0.9, false"
+    @CsvSource({"0, 1, true", "0.4, 1, true", "0.6, 1, true", "0.03, 0.3, true", "0.05, 0.08, false", "0.9, 0.9, false"
     })
     void onlyALargeRiseInClientErrorsCounts(double before, double after, boolean isFound) {
         start(3, 10);
@@ -117,9 +105,7 @@ class AnomalyTest {
         clientErrors = after;
         pass(20);
 
-        assertThat(anomalies())
-                .map(Anomaly::metric)
-                .isEqualTo(isFound ? List.of(Metric.CLIENT_ERRORS) : List.of());
+        assertThat(anomalies()).map(Anomaly::metric).isEqualTo(isFound ? List.of(Metric.CLIENT_ERRORS) : List.of());
     }
 
     @Test
@@ -186,9 +172,7 @@ class AnomalyTest {
             wasRed = isRed;
         }
 
-        System.out.printf(
-                "%d red entries in %d hours. Listed in %d of %d looks%n",
-                redEntries, hours, listed, looks);
+        System.out.printf("%d red entries in %d hours. Listed in %d of %d looks%n", redEntries, hours, listed, looks);
         assertThat(redEntries).isLessThanOrEqualTo(hours / 2);
         assertThat(listed).isGreaterThan(looks * 95 / 100);
     }
@@ -197,11 +181,7 @@ class AnomalyTest {
         rate = perSecond;
         for (int i = 1; i <= count; i++) {
             pods.put(
-                    new Member(
-                            new NodeId(Address.v4(i, 7946), 1),
-                            MemberStatus.ALIVE,
-                            1,
-                            Optional.empty()),
+                    new Member(new NodeId(Address.v4(i, 7946), 1), MemberStatus.ALIVE, 1, Optional.empty()),
                     new Balancer<>(it -> new Target(it, 80), () -> 0.5, Duration.ZERO, true));
         }
     }
@@ -216,41 +196,25 @@ class AnomalyTest {
                 it.call.end(it.outcome, it.end);
             }
             if (now < end) {
-                Outcome outcome =
-                        random.nextDouble() < errors
-                                ? Outcome.ERROR
-                                : random.nextDouble() < clientErrors
-                                        ? Outcome.CLIENT_ERROR
-                                        : Outcome.SUCCESS;
+                Outcome outcome = random.nextDouble() < errors
+                        ? Outcome.ERROR
+                        : random.nextDouble() < clientErrors ? Outcome.CLIENT_ERROR : Outcome.SUCCESS;
                 long duration = (long) (seconds * (0.8 + 0.4 * random.nextDouble()) * SECOND);
-                running.add(
-                        new Running(
-                                all.get(random.nextInt(all.size())).start("a", now),
-                                outcome,
-                                now + duration));
+                running.add(new Running(all.get(random.nextInt(all.size())).start("a", now), outcome, now + duration));
             }
         }
     }
 
     private List<Anomaly> anomalies() {
         List<MemberCounts> reports = new ArrayList<>();
-        pods.forEach(
-                (member, it) ->
-                        reports.add(
-                                new MemberCounts.Called(
-                                        member,
-                                        "shop",
-                                        new CallReport.Callee(
-                                                "stock",
-                                                it.window().series((int) (now / SECOND), now),
-                                                0,
-                                                Symptom.ERROR),
-                                        1)));
+        pods.forEach((member, it) -> reports.add(new MemberCounts.Called(
+                member,
+                "shop",
+                new CallReport.Callee("stock", it.window().series((int) (now / SECOND), now), 0, Symptom.ERROR),
+                1)));
         return Stream.of(Metric.values())
-                .flatMap(
-                        it ->
-                                ServiceAnomaly.of(ServiceCounts.of(reports.stream()).get(0), it)
-                                        .stream())
+                .flatMap(it ->
+                        ServiceAnomaly.of(ServiceCounts.of(reports.stream()).get(0), it).stream())
                 .map(it -> it.anomaly)
                 .filter(it -> !it.hasEnded)
                 .toList();

@@ -19,11 +19,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,6 +29,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CallSurveyTest {
 
@@ -76,12 +74,8 @@ class CallSurveyTest {
 
         var figures = new CallGraph.Metrics(45, 60, 30, 0, 0, 0, 79, 119, 124);
         assertThat(graph().edges())
-                .containsExactly(
-                        new Edge(
-                                "shop", "stock", 3, true, figures, NOW.minusSeconds(1), List.of()));
-        assertThat(graph().services())
-                .map(CallGraph.ServiceMetrics::lastMinute)
-                .containsExactly(figures);
+                .containsExactly(new Edge("shop", "stock", 3, true, figures, NOW.minusSeconds(1), List.of()));
+        assertThat(graph().services()).map(CallGraph.ServiceMetrics::lastMinute).containsExactly(figures);
     }
 
     @ParameterizedTest
@@ -112,8 +106,7 @@ class CallSurveyTest {
         fail("shop", "admin");
         fail("orders", "stock");
         Member orders = members.get(1);
-        List<Instance> both =
-                List.of(orders.instances().get(0), Instance.of("admin", "admin", "10.0.0.2", 81));
+        List<Instance> both = List.of(orders.instances().get(0), Instance.of("admin", "admin", "10.0.0.2", 81));
         members.set(1, orders.withMetadata(new NodeMetadata(2, new TreeMap<>(), both)));
 
         assertThat(evaluate().problems())
@@ -128,8 +121,7 @@ class CallSurveyTest {
         members.set(1, new Member(frozen.id(), MemberStatus.SUSPECT, 1, frozen.metadata()));
 
         assertThat(survey().toAsk()).containsExactly(members.get(0));
-        assertThat(graph().missing())
-                .containsExactly(new Missing(frozen.name(), "orders", Gap.SILENT));
+        assertThat(graph().missing()).containsExactly(new Missing(frozen.name(), "orders", Gap.SILENT));
     }
 
     @Test
@@ -145,15 +137,13 @@ class CallSurveyTest {
         call(caller, callee(service, 9, 9, 1, 0));
     }
 
-    private static Callee callee(
-            String service, int calls, int errors, int millis, int idleSeconds) {
+    private static Callee callee(String service, int calls, int errors, int millis, int idleSeconds) {
         CallWindow window = new CallWindow();
         for (int i = 0; i < calls; i++) {
             window.stopTiming(window.startTiming(0), millis * 1_000_000L);
             window.addServed(i < errors ? 500 : 200, 0);
         }
-        return new Callee(
-                service, window.series(0, 5_000_000_000L), 1000L * idleSeconds, Symptom.ERROR);
+        return new Callee(service, window.series(0, 5_000_000_000L), 1000L * idleSeconds, Symptom.ERROR);
     }
 
     /** Adds a member, which has started after all others. */
@@ -161,12 +151,8 @@ class CallSurveyTest {
         int number = members.size() + 1;
         NodeId id = new NodeId(Address.v4(0x0a000000 + number, 7946), number * 1_000_000_000L);
         Instance instance = Instance.of(caller, "id-" + number, id.address().host(), 80);
-        Member member =
-                new Member(
-                        id,
-                        MemberStatus.ALIVE,
-                        1,
-                        Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(instance))));
+        Member member = new Member(
+                id, MemberStatus.ALIVE, 1, Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(instance))));
         members.add(member);
         callees.put(id, List.of(called));
         return member;
@@ -183,16 +169,8 @@ class CallSurveyTest {
     private Diagnosis evaluate() {
         CallSurvey survey = survey();
         survey.toAsk()
-                .forEach(
-                        it ->
-                                survey.add(
-                                        it,
-                                        new CallReport(
-                                                "",
-                                                callees.get(it.id()),
-                                                CallSeries.EMPTY,
-                                                List.of(),
-                                                false)));
+                .forEach(it ->
+                        survey.add(it, new CallReport("", callees.get(it.id()), CallSeries.EMPTY, List.of(), false)));
         return survey.evaluate();
     }
 }

@@ -6,7 +6,6 @@ import static io.gossipdiscovery.model.ProblemKind.CALLS_SLOW;
 import static io.gossipdiscovery.model.ProblemKind.CALLS_UNKNOWN;
 import static io.gossipdiscovery.model.ProblemKind.NODE_IMPAIRED;
 import static io.gossipdiscovery.model.ProblemKind.NO_INSTANCE;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -29,9 +28,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** Each member runs one application, and calls through real load balancers in virtual time. */
 class DiagnoserTest {
@@ -53,8 +50,7 @@ class DiagnoserTest {
     private final Map<String, List<NamedBalancer>> balancers = new HashMap<>();
     private CatalogKeeper keeper = new CatalogKeeper();
     private Instant now = START;
-    private final History history =
-            new History(new NodeId(Address.v4(1, 1), 1), () -> now, () -> 0, event -> {});
+    private final History history = new History(new NodeId(Address.v4(1, 1), 1), () -> now, () -> 0, event -> {});
     private final Set<String> silent = new HashSet<>();
 
     /** How the calls from a member to a service end. A route that is missing makes no calls. */
@@ -76,17 +72,16 @@ class DiagnoserTest {
         pass(4);
 
         assertThat(diagnose())
-                .containsExactly(
-                        new Problem(
-                                CALLS_FAIL,
-                                "tax",
-                                Problem.Severity.CRITICAL,
-                                "100 % of the calls to tax fail.",
-                                "That is 8 of 8. This affects billing. Further up, 100 % of the calls to orders fail.",
-                                fault,
-                                "0 %",
-                                List.of("tax"),
-                                List.of("billing", "orders", "shop")));
+                .containsExactly(new Problem(
+                        CALLS_FAIL,
+                        "tax",
+                        Problem.Severity.CRITICAL,
+                        "100 % of the calls to tax fail.",
+                        "That is 8 of 8. This affects billing. Further up, 100 % of the calls to orders fail.",
+                        fault,
+                        "0 %",
+                        List.of("tax"),
+                        List.of("billing", "orders", "shop")));
         routes.replaceAll((route, outcome) -> Outcome.SUCCESS);
         pass(11);
         assertThat(diagnose()).noneMatch(Problem::affectsCalls);
@@ -111,9 +106,7 @@ class DiagnoserTest {
         fail("shop-1 orders", "orders-1 billing");
         pass(5);
 
-        assertThat(diagnose())
-                .map(Problem::kind, Problem::subject)
-                .containsExactly(tuple(CALLER_FAILS, "orders"));
+        assertThat(diagnose()).map(Problem::kind, Problem::subject).containsExactly(tuple(CALLER_FAILS, "orders"));
         assertThat(texts())
                 .containsExactly(
                         "100 % of the calls from orders to billing fail (since 2030-01-01T00:01:00Z; before: 0 %). That is 10 of 10."
@@ -133,8 +126,7 @@ class DiagnoserTest {
 
         assertThat(diagnose())
                 .map(Problem::subject, Problem::summary)
-                .containsExactly(
-                        tuple("orders-2", "100 % of the calls from orders-2 to billing fail."));
+                .containsExactly(tuple("orders-2", "100 % of the calls from orders-2 to billing fail."));
     }
 
     @Test
@@ -187,9 +179,7 @@ class DiagnoserTest {
         hanging.add(List.of("orders-1", "tax"));
         pass(10);
 
-        assertThat(diagnose())
-                .map(Problem::kind, Problem::subject)
-                .containsExactly(tuple(CALLS_SLOW, "tax"));
+        assertThat(diagnose()).map(Problem::kind, Problem::subject).containsExactly(tuple(CALLS_SLOW, "tax"));
     }
 
     @Test
@@ -202,11 +192,10 @@ class DiagnoserTest {
 
         assertThat(diagnose())
                 .map(Problem::summary, Problem::detail, Problem::affectsCalls)
-                .containsExactly(
-                        tuple(
-                                "100 % of the calls to tax take over 250 ms.",
-                                "That is 20 of 20, with 20 still waiting. The p95 latency rose from about 15 ms to 32.0 s. This affects orders.",
-                                false));
+                .containsExactly(tuple(
+                        "100 % of the calls to tax take over 250 ms.",
+                        "That is 20 of 20, with 20 still waiting. The p95 latency rose from about 15 ms to 32.0 s. This affects orders.",
+                        false));
     }
 
     @Test
@@ -218,8 +207,7 @@ class DiagnoserTest {
 
         assertThat(diagnose())
                 .map(Problem::summary, Problem::affectsCalls)
-                .containsExactly(
-                        tuple("100 % of the calls to tax get a client error (4xx).", true));
+                .containsExactly(tuple("100 % of the calls to tax get a client error (4xx).", true));
     }
 
     @Test
@@ -252,11 +240,9 @@ class DiagnoserTest {
         assertThat(diagnose()).isEmpty();
         assertThat(survey().callGraph().services())
                 .singleElement()
-                .satisfies(
-                        it ->
-                                assertThat(it.lastMinute().clientErrors())
-                                        .isPositive()
-                                        .isEqualTo(it.lastMinute().calls()));
+                .satisfies(it -> assertThat(it.lastMinute().clientErrors())
+                        .isPositive()
+                        .isEqualTo(it.lastMinute().calls()));
     }
 
     @Test
@@ -294,29 +280,25 @@ class DiagnoserTest {
 
         assertThat(diagnose())
                 .map(Problem::text, Problem::since, Problem::affectsCalls)
-                .containsExactly(
-                        tuple(
-                                "tax has no healthy instance (since 2030-01-01T00:00:00Z). Its instance is down.",
-                                fault,
-                                true));
+                .containsExactly(tuple(
+                        "tax has no healthy instance (since 2030-01-01T00:00:00Z). Its instance is down.",
+                        fault,
+                        true));
     }
 
     @Test
     void aPlannedStopIsAnAlarmOnlyIfCallsFail() {
         set("tax-1", MemberStatus.LEFT, InstanceStatus.DRAINING);
-        assertThat(diagnose())
-                .map(Problem::kind, Problem::affectsCalls)
-                .containsExactly(tuple(NO_INSTANCE, false));
+        assertThat(diagnose()).map(Problem::kind, Problem::affectsCalls).containsExactly(tuple(NO_INSTANCE, false));
 
         fail("orders-1 tax");
         pass(4);
 
         assertThat(diagnose())
                 .map(Problem::text, Problem::affectsCalls)
-                .containsExactly(
-                        tuple(
-                                "tax has no instance (since 2030-01-01T00:00:00Z). The last one, tax-1, was stopped. 100 % of the calls to tax fail. That is 8 of 8, of which the latest found no instance. This affects orders.",
-                                true));
+                .containsExactly(tuple(
+                        "tax has no instance (since 2030-01-01T00:00:00Z). The last one, tax-1, was stopped. 100 % of the calls to tax fail. That is 8 of 8, of which the latest found no instance. This affects orders.",
+                        true));
     }
 
     @Test
@@ -336,8 +318,7 @@ class DiagnoserTest {
     void aZoneThatHasLostHalfOfItsInstancesIsAnAlarm() {
         Stream.of("cart-2", "tax-2").forEach(this::start);
 
-        Stream.of("cart-2", "tax-2")
-                .forEach(it -> set(it, MemberStatus.ALIVE, InstanceStatus.DOWN));
+        Stream.of("cart-2", "tax-2").forEach(it -> set(it, MemberStatus.ALIVE, InstanceStatus.DOWN));
 
         assertThat(diagnose())
                 .map(Problem::summary, Problem::affectsCalls)
@@ -354,24 +335,15 @@ class DiagnoserTest {
         silent.add("orders-1");
         assertThat(diagnose()).isEmpty();
         silent.add("orders-2");
-        assertThat(texts())
-                .containsExactly("The calls of orders are unknown. No member has reported them.");
+        assertThat(texts()).containsExactly("The calls of orders are unknown. No member has reported them.");
     }
 
     @Test
     void aNodeThatDoesNotWorkSaysSoFirst() {
-        Diagnosis found =
-                Diagnoser.diagnose(
-                        List.copyOf(members.values()),
-                        keeper.catalog(),
-                        history.observations(),
-                        "It is stuck",
-                        false,
-                        null);
+        Diagnosis found = Diagnoser.diagnose(
+                List.copyOf(members.values()), keeper.catalog(), history.observations(), "It is stuck", false, null);
 
-        assertThat(found.problems())
-                .map(Problem::kind)
-                .containsExactly(NODE_IMPAIRED, CALLS_UNKNOWN);
+        assertThat(found.problems()).map(Problem::kind).containsExactly(NODE_IMPAIRED, CALLS_UNKNOWN);
     }
 
     @Test
@@ -380,10 +352,9 @@ class DiagnoserTest {
         routes.put(List.of("orders-1", "tax"), Outcome.REDIRECT);
         pass(10);
 
-        assertThat(diagnose())
-                .map(Problem::summary)
-                .containsExactly("100 % of the calls to tax are redirected.");
-        assertThat(survey().callGraph().services().get(0).lastMinute().clientErrors()).isZero();
+        assertThat(diagnose()).map(Problem::summary).containsExactly("100 % of the calls to tax are redirected.");
+        assertThat(survey().callGraph().services().get(0).lastMinute().clientErrors())
+                .isZero();
     }
 
     @Test
@@ -441,21 +412,15 @@ class DiagnoserTest {
         List<NamedBalancer> own = balancers.get(route.get(0));
         String service = route.get(1);
         if (own.stream().noneMatch(it -> it.service().equals(service))) {
-            own.add(
-                    new NamedBalancer(
-                            service,
-                            new Balancer<Instance>(Target::of, () -> 0.5, Duration.ZERO, true)));
+            own.add(new NamedBalancer(service, new Balancer<Instance>(Target::of, () -> 0.5, Duration.ZERO, true)));
         }
-        var balancer =
-                (Balancer<Instance>)
-                        own.stream()
-                                .filter(it -> it.service().equals(service))
-                                .findAny()
-                                .orElseThrow()
-                                .balancer();
+        var balancer = (Balancer<Instance>) own.stream()
+                .filter(it -> it.service().equals(service))
+                .findAny()
+                .orElseThrow()
+                .balancer();
         balancer.update(keeper.catalog().select(service).candidates(it -> it), nanos());
-        Optional<Call<Instance>> call =
-                balancer.pick(List.of(), nanos()).map(it -> balancer.start(it, nanos()));
+        Optional<Call<Instance>> call = balancer.pick(List.of(), nanos()).map(it -> balancer.start(it, nanos()));
         if (call.isEmpty()) {
             balancer.foundNoInstance(nanos());
         } else if (!hanging.contains(route)) {
@@ -475,8 +440,7 @@ class DiagnoserTest {
     private void start(String name, InstanceStatus status) {
         Address address = Address.v4(0x0a000001 + members.size(), 7946);
         String[] parts = name.split("-", -1);
-        Instance instance =
-                Instance.of(parts[0], name, address.host(), 80).withMetadata("zone", parts[1]);
+        Instance instance = Instance.of(parts[0], name, address.host(), 80).withMetadata("zone", parts[1]);
         balancers.put(name, new ArrayList<>());
         set(NodeId.of(address, now, 0), MemberStatus.ALIVE, instance.withStatus(status));
     }
@@ -487,26 +451,19 @@ class DiagnoserTest {
     }
 
     private void set(NodeId id, MemberStatus status, Instance instance) {
-        Member member =
-                new Member(
-                        id,
-                        status,
-                        1,
-                        Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(instance))));
+        Member member = new Member(id, status, 1, Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(instance))));
         history.memberChanged(members.put(instance.id(), member), member);
         CatalogSnapshot before = keeper.catalog();
         history.catalogChanged(before, keeper.update(List.copyOf(members.values()), nanos()));
     }
 
     private Diagnosis survey() {
-        CallSurvey survey =
-                new CallSurvey(List.copyOf(members.values()), keeper.catalog(), any -> false, now);
+        CallSurvey survey = new CallSurvey(List.copyOf(members.values()), keeper.catalog(), any -> false, now);
         for (Member it : survey.toAsk()) {
             if (silent.contains(it.name())) {
                 survey.add(it, CallGraph.Gap.SILENT);
             } else {
-                byte[] report =
-                        new LocalCalls(balancers.get(it.name())).answer(survey.phase(), nanos());
+                byte[] report = new LocalCalls(balancers.get(it.name())).answer(survey.phase(), nanos());
                 survey.add(
                         it,
                         new ReadOnlyRequest.Calls(survey.phase())
@@ -519,12 +476,7 @@ class DiagnoserTest {
 
     private List<Problem> diagnose() {
         return Diagnoser.diagnose(
-                        List.copyOf(members.values()),
-                        keeper.catalog(),
-                        history.observations(),
-                        null,
-                        false,
-                        survey())
+                        List.copyOf(members.values()), keeper.catalog(), history.observations(), null, false, survey())
                 .problems();
     }
 

@@ -17,9 +17,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.junit.jupiter.api.Test;
-
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +30,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** The cost of judging busy services with 0.5 % errors, 3 % client errors and 0.5 % slow calls. */
 class DiagnosisCostBenchmark {
@@ -48,25 +46,18 @@ class DiagnosisCostBenchmark {
         List<NamedBalancer> balancers = busyServices(0, 500, 500);
         report(
                 "Judging 500 services",
-                () ->
-                        assertThat(
-                                        new ProblemTracker(balancers)
-                                                .update(CatalogSnapshot.empty(), List.of(), END))
-                                .isEmpty());
+                () -> assertThat(new ProblemTracker(balancers).update(CatalogSnapshot.empty(), List.of(), END))
+                        .isEmpty());
     }
 
     /** Each of the 50 applications calls ten others. */
     @Test
     void aPageSurveys1000Members() {
-        List<Member> members =
-                IntStream.range(0, 1000).mapToObj(DiagnosisCostBenchmark::member).toList();
+        List<Member> members = IntStream.range(0, 1000)
+                .mapToObj(DiagnosisCostBenchmark::member)
+                .toList();
         Supplier<CallSurvey> surveys =
-                () ->
-                        new CallSurvey(
-                                members,
-                                CatalogSnapshot.empty(),
-                                any -> false,
-                                Instant.ofEpochSecond(9000));
+                () -> new CallSurvey(members, CatalogSnapshot.empty(), any -> false, Instant.ofEpochSecond(9000));
         ReadOnlyRequest.Calls request = new ReadOnlyRequest.Calls(1);
         Map<Member, byte[]> answers = new LinkedHashMap<>();
         for (Member it : surveys.get().toAsk()) {
@@ -80,41 +71,29 @@ class DiagnosisCostBenchmark {
         }
         System.out.printf(
                 "%d answers, %,d bytes%n",
-                answers.size(), answers.values().stream().mapToInt(it -> it.length).sum());
-        report(
-                "One survey",
-                () -> {
-                    CallSurvey survey = surveys.get();
-                    answers.forEach(
-                            (member, bytes) ->
-                                    survey.add(
-                                            member, request.decodeResponse(bytes).orElseThrow()));
-                    assertThat(survey.evaluate().problems()).isEmpty();
-                });
+                answers.size(),
+                answers.values().stream().mapToInt(it -> it.length).sum());
+        report("One survey", () -> {
+            CallSurvey survey = surveys.get();
+            answers.forEach((member, bytes) ->
+                    survey.add(member, request.decodeResponse(bytes).orElseThrow()));
+            assertThat(survey.evaluate().problems()).isEmpty();
+        });
     }
 
     private static Member member(int number) {
         NodeId id = new NodeId(Address.v4(0x0a000001 + number, 7946), number + 1);
-        Instance instance =
-                Instance.of("service-" + number % 50, "id-" + number, id.address().host(), 80);
+        Instance instance = Instance.of(
+                "service-" + number % 50, "id-" + number, id.address().host(), 80);
         return new Member(
-                id,
-                MemberStatus.ALIVE,
-                1,
-                Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(instance))));
+                id, MemberStatus.ALIVE, 1, Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(instance))));
     }
 
     private List<NamedBalancer> busyServices(int first, int count, int names) {
-        List<Balancer<String>> all =
-                Stream.generate(
-                                () ->
-                                        new Balancer<String>(
-                                                it -> new Target(it, 80),
-                                                () -> 0.5,
-                                                Duration.ZERO,
-                                                true))
-                        .limit(count)
-                        .toList();
+        List<Balancer<String>> all = Stream.generate(
+                        () -> new Balancer<String>(it -> new Target(it, 80), () -> 0.5, Duration.ZERO, true))
+                .limit(count)
+                .toList();
         for (long now = 0; now < END; now += SECOND / 10) {
             for (Balancer<String> it : all) {
                 it.start("a", now - latency()).end(Outcome.ofHttpStatus(status()), now);
@@ -126,9 +105,7 @@ class DiagnosisCostBenchmark {
     }
 
     private long latency() {
-        return random.nextInt(200) == 0
-                ? 2 * SECOND
-                : (long) (20e6 * Math.exp(0.5 * random.nextGaussian()));
+        return random.nextInt(200) == 0 ? 2 * SECOND : (long) (20e6 * Math.exp(0.5 * random.nextGaussian()));
     }
 
     private int status() {
@@ -140,8 +117,7 @@ class DiagnosisCostBenchmark {
         for (int i = 0; i < 3 * ROUNDS; i++) {
             long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
             work.run();
-            nanos[i % ROUNDS] =
-                    ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start;
+            nanos[i % ROUNDS] = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start;
         }
         Arrays.sort(nanos);
         System.out.printf("%s: %.1f ms of CPU time%n", name, nanos[ROUNDS / 2] / 1e6);

@@ -6,7 +6,6 @@ import static io.gossipdiscovery.model.ProblemKind.FALLBACK;
 import static io.gossipdiscovery.model.ProblemKind.LAST_RESORT;
 import static io.gossipdiscovery.model.ProblemKind.SITE_IMPAIRED;
 import static io.gossipdiscovery.model.ProblemKind.TCP_BLOCKED;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -35,13 +34,6 @@ import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.SiteLink.State;
 import io.gossipdiscovery.model.Subscription;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,6 +44,11 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application in the site eu calls orders. The tracker is updated once a second. */
 class ProblemTrackerTest {
@@ -62,8 +59,7 @@ class ProblemTrackerTest {
     private final List<NamedBalancer> balancers = new ArrayList<>();
     private final ProblemTracker tracker = new ProblemTracker(balancers);
     private final Balancer<Instance> balancer =
-            new Balancer<>(
-                    Target::of, new Random(1)::nextDouble, Balancer.DEFAULT_EJECTION_TIME, true);
+            new Balancer<>(Target::of, new Random(1)::nextDouble, Balancer.DEFAULT_EJECTION_TIME, true);
     private final Subscription watch = watch("orders", balancer);
     private final Router router = Router.create();
     private final Map<Integer, Member> members = new TreeMap<>();
@@ -90,10 +86,8 @@ class ProblemTrackerTest {
         call(10, 10, () -> outcome);
 
         assertThat(problems)
-                .extracting(
-                        Problem::kind, Problem::subject, Problem::affectsCalls, Problem::summary)
-                .containsExactly(
-                        tuple(CALLS_FAIL, "orders", true, "100 % of the calls to orders fail."));
+                .extracting(Problem::kind, Problem::subject, Problem::affectsCalls, Problem::summary)
+                .containsExactly(tuple(CALLS_FAIL, "orders", true, "100 % of the calls to orders fail."));
     }
 
     @ParameterizedTest
@@ -153,10 +147,8 @@ class ProblemTrackerTest {
             for (boolean isFlapping : List.of(false, true)) {
                 Instance other =
                         Instance.of("orders", "other", "10.0.0.2", port).withStatus(status);
-                List<Member> both =
-                        List.of(
-                                owner(suspect, MemberStatus.SUSPECT, false),
-                                owner(other, MemberStatus.ALIVE, isFlapping));
+                List<Member> both = List.of(
+                        owner(suspect, MemberStatus.SUSPECT, false), owner(other, MemberStatus.ALIVE, isFlapping));
                 catalog = new CatalogKeeper().update(both, 0);
                 boolean onlySuspect =
                         router.select(catalog, "orders").instances().equals(List.of(suspect));
@@ -272,8 +264,7 @@ class ProblemTrackerTest {
         Random random = new Random(seed);
         double share = 0.7 + 0.3 * random.nextDouble();
         int rate = 5 + random.nextInt(30);
-        Supplier<Outcome> outcomes =
-                () -> random.nextDouble() < share ? Outcome.ERROR : Outcome.SUCCESS;
+        Supplier<Outcome> outcomes = () -> random.nextDouble() < share ? Outcome.ERROR : Outcome.SUCCESS;
         run(1);
         call(60, rate, () -> Outcome.SUCCESS);
 
@@ -291,13 +282,9 @@ class ProblemTrackerTest {
         Random random = new Random(seed);
         double errors = random.nextDouble() * 0.02;
         double declined = random.nextDouble();
-        Supplier<Outcome> outcomes =
-                () ->
-                        random.nextDouble() < errors
-                                ? Outcome.ERROR
-                                : random.nextDouble() < declined
-                                        ? Outcome.CLIENT_ERROR
-                                        : Outcome.SUCCESS;
+        Supplier<Outcome> outcomes = () -> random.nextDouble() < errors
+                ? Outcome.ERROR
+                : random.nextDouble() < declined ? Outcome.CLIENT_ERROR : Outcome.SUCCESS;
         List<Integer> running = new ArrayList<>(List.of(1));
         run(1);
         link(State.LINKED, "");
@@ -348,19 +335,16 @@ class ProblemTrackerTest {
         link(State.LINKED, "cannot connect to orders in us");
         call(11, 1, () -> Outcome.SUCCESS);
         assertThat(problems)
-                .containsExactly(
-                        new Problem(
-                                SITE_IMPAIRED,
-                                "us",
-                                false,
-                                "Site us is not fully usable.",
-                                "Reason: cannot connect to orders in us."));
+                .containsExactly(new Problem(
+                        SITE_IMPAIRED,
+                        "us",
+                        false,
+                        "Site us is not fully usable.",
+                        "Reason: cannot connect to orders in us."));
 
         link(State.DISCONNECTED, "");
         pass(1);
-        assertThat(problems)
-                .extracting(Problem::summary)
-                .containsExactly("Site us is disconnected.");
+        assertThat(problems).extracting(Problem::summary).containsExactly("Site us is disconnected.");
 
         link(State.EXPORT_ONLY, "");
         pass(10);
@@ -421,9 +405,7 @@ class ProblemTrackerTest {
     @Test
     void theWorstProblemComesFirstAndThoseOfANodeEndWithIt() {
         List<NodeProblem> announced =
-                List.of(
-                        new NodeProblem(BRIDGE_OPEN, "Open."),
-                        new NodeProblem(TCP_BLOCKED, "Blocked."));
+                List.of(new NodeProblem(BRIDGE_OPEN, "Open."), new NodeProblem(TCP_BLOCKED, "Blocked."));
         set(7, List.of(), List.of(), List.of(), announced);
         run(1);
         link(State.DISCONNECTED, "");
@@ -493,26 +475,16 @@ class ProblemTrackerTest {
 
     private void lose(int node) {
         Member member = members.get(node);
-        set(
-                node,
-                new Member(
-                        member.id(), MemberStatus.DEAD, 1, member.metadata(), false, false, true));
+        set(node, new Member(member.id(), MemberStatus.DEAD, 1, member.metadata(), false, false, true));
     }
 
     private void set(
-            int node,
-            List<Instance> own,
-            List<Instance> others,
-            List<SiteLink> links,
-            List<NodeProblem> announced) {
-        List<ExternalInstance> external =
-                others.stream()
-                        .map(it -> new ExternalInstance(it, ExternalState.ELSEWHERE, 1, false))
-                        .toList();
+            int node, List<Instance> own, List<Instance> others, List<SiteLink> links, List<NodeProblem> announced) {
+        List<ExternalInstance> external = others.stream()
+                .map(it -> new ExternalInstance(it, ExternalState.ELSEWHERE, 1, false))
+                .toList();
         var metadata = new NodeMetadata(1, new TreeMap<>(), own, external, links, announced);
-        set(
-                node,
-                new Member(TestNode.nodeId(node, 1), MemberStatus.ALIVE, 1, Optional.of(metadata)));
+        set(node, new Member(TestNode.nodeId(node, 1), MemberStatus.ALIVE, 1, Optional.of(metadata)));
     }
 
     private void set(int node, Member member) {

@@ -4,7 +4,6 @@ import static io.gossipdiscovery.internal.report.history.TestMembers.member;
 import static io.gossipdiscovery.internal.report.history.TestMembers.node;
 import static io.gossipdiscovery.internal.report.history.TestMembers.unknown;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.report.history.Explanation.Agreement;
@@ -13,12 +12,10 @@ import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** Finds out which members have the same view of the cluster. */
 class AgreementTest {
@@ -82,8 +79,7 @@ class AgreementTest {
     @Test
     void onlyLiveMembersAgree() {
         history.viewsCompared(STOCK, true);
-        history.memberChanged(
-                unknown(STOCK, MemberStatus.SUSPECT), unknown(STOCK, MemberStatus.DEAD));
+        history.memberChanged(unknown(STOCK, MemberStatus.SUSPECT), unknown(STOCK, MemberStatus.DEAD));
         assertThat(agreement(STOCK)).isEqualTo(Agreement.UNKNOWN);
     }
 

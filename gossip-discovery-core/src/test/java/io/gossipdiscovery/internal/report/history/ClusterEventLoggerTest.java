@@ -3,46 +3,37 @@ package io.gossipdiscovery.internal.report.history;
 import static io.gossipdiscovery.internal.report.history.TestMembers.member;
 import static io.gossipdiscovery.internal.report.history.TestMembers.node;
 import static io.gossipdiscovery.internal.report.history.TestMembers.unknown;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.report.history.HistoryEntry.Kind;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
-
-import org.junit.jupiter.api.Test;
-import org.slf4j.event.EventRecordingLogger;
-import org.slf4j.event.SubstituteLoggingEvent;
-import org.slf4j.helpers.SubstituteLogger;
-
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import org.junit.jupiter.api.Test;
+import org.slf4j.event.EventRecordingLogger;
+import org.slf4j.event.SubstituteLoggingEvent;
+import org.slf4j.helpers.SubstituteLogger;
 
 class ClusterEventLoggerTest {
     private static final Member STOCK = member(node(4, 200), "stock-7", MemberStatus.ALIVE);
 
     private final Queue<SubstituteLoggingEvent> lines = new ArrayDeque<>();
     private final ClusterEventLogger log =
-            new ClusterEventLogger(
-                    new EventRecordingLogger(new SubstituteLogger("test", lines, false), lines));
+            new ClusterEventLogger(new EventRecordingLogger(new SubstituteLogger("test", lines, false), lines));
 
     @Test
     void aLineNamesTheServiceAndItsAddress() {
         assertThat(line(new HistoryEntry(Instant.EPOCH, Kind.JOINED, STOCK)))
-                .isEqualTo(
-                        "DEBUG event=JOINED member="
-                                + STOCK.id()
-                                + " stock at 10.0.0.7:8080 joined");
+                .isEqualTo("DEBUG event=JOINED member=" + STOCK.id() + " stock at 10.0.0.7:8080 joined");
     }
 
     @Test
     void aDeathIsLoggedAtInfoWithItsReason() {
-        assertThat(
-                        line(
-                                new HistoryEntry(Instant.EPOCH, Kind.DIED, STOCK)
-                                        .withDetail("declared dead by this node: no reply")))
+        assertThat(line(new HistoryEntry(Instant.EPOCH, Kind.DIED, STOCK)
+                        .withDetail("declared dead by this node: no reply")))
                 .startsWith("INFO ")
                 .endsWith(" stock at 10.0.0.7:8080 was declared dead by this node: no reply");
     }
@@ -57,13 +48,7 @@ class ClusterEventLoggerTest {
     @Test
     void otherNewsAboutMembersIsLoggedAtDebug() {
         for (Kind kind :
-                List.of(
-                        Kind.RESTARTED,
-                        Kind.LEFT,
-                        Kind.SUSPECTED,
-                        Kind.RECOVERED,
-                        Kind.RETURNED,
-                        Kind.FLAPPING)) {
+                List.of(Kind.RESTARTED, Kind.LEFT, Kind.SUSPECTED, Kind.RECOVERED, Kind.RETURNED, Kind.FLAPPING)) {
             lines.clear();
             assertThat(line(new HistoryEntry(Instant.EPOCH, kind, STOCK))).startsWith("DEBUG ");
         }

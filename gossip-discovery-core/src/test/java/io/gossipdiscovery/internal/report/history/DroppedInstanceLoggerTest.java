@@ -4,26 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-import org.slf4j.event.EventRecordingLogger;
-import org.slf4j.event.SubstituteLoggingEvent;
-import org.slf4j.helpers.SubstituteLogger;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Test;
+import org.slf4j.event.EventRecordingLogger;
+import org.slf4j.event.SubstituteLoggingEvent;
+import org.slf4j.helpers.SubstituteLogger;
 
 class DroppedInstanceLoggerTest {
     private static final NodeId OWNER = new NodeId(Address.parse("10.0.0.8:7946"), 1);
 
     private Instant now = Instant.parse("2030-01-01T00:00:00Z");
     private final Queue<SubstituteLoggingEvent> lines = new ConcurrentLinkedQueue<>();
-    private final DroppedInstanceLogger dropped =
-            new DroppedInstanceLogger(
-                    new EventRecordingLogger(new SubstituteLogger("test", lines, false), lines),
-                    () -> now);
+    private final DroppedInstanceLogger dropped = new DroppedInstanceLogger(
+            new EventRecordingLogger(new SubstituteLogger("test", lines, false), lines), () -> now);
 
     @Test
     void eachCaseIsLoggedOnceEvenAfterARestartOfItsNode() {

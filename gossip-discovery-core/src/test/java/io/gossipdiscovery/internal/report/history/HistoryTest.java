@@ -6,7 +6,6 @@ import static io.gossipdiscovery.internal.report.history.TestMembers.node;
 import static io.gossipdiscovery.internal.report.history.TestMembers.reply;
 import static io.gossipdiscovery.internal.report.history.TestMembers.unknown;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -21,14 +20,12 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 
 /** Events, and since when each member has its status. */
 class HistoryTest {
@@ -64,9 +61,7 @@ class HistoryTest {
         assertThat(kinds()).containsExactly(Kind.STARTED);
         now = START.plusSeconds(1);
         change(unknown(STOCK, MemberStatus.ALIVE), stock(MemberStatus.ALIVE));
-        assertThat(history.entries())
-                .last()
-                .isEqualTo(new HistoryEntry(now, Kind.JOINED, stock(MemberStatus.ALIVE)));
+        assertThat(history.entries()).last().isEqualTo(new HistoryEntry(now, Kind.JOINED, stock(MemberStatus.ALIVE)));
         assertThat(status(STOCK).since()).isEqualTo(START);
         assertThat(status(STOCK).instances()).isEqualTo(Map.of(INSTANCE, now));
     }
@@ -82,42 +77,31 @@ class HistoryTest {
     void aDeathHasItsEvidenceAndTheTimeThatOthersReport() {
         change(null, stock(MemberStatus.ALIVE));
         now = START.plusSeconds(10);
-        history.memberSuspected(
-                new Rumor.Suspect(STOCK, 1, OLDER, FailureEvidence.FROZEN), 1, 5_000_000_000L);
+        history.memberSuspected(new Rumor.Suspect(STOCK, 1, OLDER, FailureEvidence.FROZEN), 1, 5_000_000_000L);
         change(stock(MemberStatus.ALIVE), stock(MemberStatus.SUSPECT));
         history.memberSuspected(new Rumor.Suspect(STOCK, 1, SELF, NO_REPLY), 2, 4_000_000_000L);
         assertThat(status(STOCK))
-                .isEqualTo(
-                        new Status(
-                                now,
-                                FailureEvidence.FROZEN,
-                                2,
-                                now.plusSeconds(4),
-                                Map.of(INSTANCE, START)));
+                .isEqualTo(new Status(now, FailureEvidence.FROZEN, 2, now.plusSeconds(4), Map.of(INSTANCE, START)));
         now = START.plusSeconds(20);
-        history.memberDeclaredDead(
-                new Rumor.Dead(STOCK, 1, OLDER, 6, FailureEvidence.FROZEN, null), false);
+        history.memberDeclaredDead(new Rumor.Dead(STOCK, 1, OLDER, 6, FailureEvidence.FROZEN, null), false);
         change(stock(MemberStatus.SUSPECT), stock(MemberStatus.DEAD));
         assertThat(status(STOCK).since()).isEqualTo(START.plusSeconds(14));
         assertThat(history.entries()).extracting(HistoryEntry::kind).contains(Kind.SUSPECTED);
         assertThat(history.entries().get(3))
-                .isEqualTo(
-                        new HistoryEntry(
-                                START.plusSeconds(14),
-                                Kind.DIED,
-                                stock(MemberStatus.DEAD),
-                                FailureEvidence.FROZEN,
-                                null,
-                                "declared dead by 10.0.0.2:7946: it accepts connections, but does"
-                                        + " not reply",
-                                null));
+                .isEqualTo(new HistoryEntry(
+                        START.plusSeconds(14),
+                        Kind.DIED,
+                        stock(MemberStatus.DEAD),
+                        FailureEvidence.FROZEN,
+                        null,
+                        "declared dead by 10.0.0.2:7946: it accepts connections, but does" + " not reply",
+                        null));
     }
 
     @Test
     void aDeathWithAnImpossibleAgeCountsAsOld() {
         change(null, stock(MemberStatus.ALIVE));
-        history.memberDeclaredDead(
-                new Rumor.Dead(STOCK, 1, OLDER, Long.MAX_VALUE, NO_REPLY, null), false);
+        history.memberDeclaredDead(new Rumor.Dead(STOCK, 1, OLDER, Long.MAX_VALUE, NO_REPLY, null), false);
         change(stock(MemberStatus.ALIVE), stock(MemberStatus.DEAD));
         assertThat(status(STOCK).since()).isEqualTo(START.minus(Duration.ofDays(7)));
     }
@@ -147,15 +131,8 @@ class HistoryTest {
 
     @Test
     void aSuspicionThatIsRefutedAtOnceIsNoEvent() {
-        Member suspect =
-                new Member(
-                        STOCK,
-                        MemberStatus.SUSPECT,
-                        1,
-                        stock(MemberStatus.ALIVE).metadata(),
-                        false,
-                        false,
-                        false);
+        Member suspect = new Member(
+                STOCK, MemberStatus.SUSPECT, 1, stock(MemberStatus.ALIVE).metadata(), false, false, false);
         change(null, stock(MemberStatus.ALIVE));
         change(stock(MemberStatus.ALIVE), suspect);
         change(suspect, stock(MemberStatus.ALIVE));
@@ -170,9 +147,7 @@ class HistoryTest {
         change(null, before);
         change(before, unknown(later, MemberStatus.ALIVE));
         change(unknown(later, MemberStatus.ALIVE), after);
-        assertThat(history.entries())
-                .last()
-                .isEqualTo(new HistoryEntry(now, Kind.RESTARTED, after).withDetail("1.0"));
+        assertThat(history.entries()).last().isEqualTo(new HistoryEntry(now, Kind.RESTARTED, after).withDetail("1.0"));
     }
 
     @Test
@@ -196,11 +171,7 @@ class HistoryTest {
     @Test
     void onlyOutagesOfAnInstanceAreEvents() {
         List<InstanceStatus> statuses =
-                List.of(
-                        InstanceStatus.UP,
-                        InstanceStatus.DOWN,
-                        InstanceStatus.UP,
-                        InstanceStatus.DRAINING);
+                List.of(InstanceStatus.UP, InstanceStatus.DOWN, InstanceStatus.UP, InstanceStatus.DRAINING);
         Member last = stock("", InstanceStatus.STARTING);
         change(null, last);
         for (InstanceStatus status : statuses) {
@@ -221,9 +192,7 @@ class HistoryTest {
         change(null, stock(MemberStatus.ALIVE));
         history.rejoinChanged(false);
         assertThat(kinds()).containsExactly(Kind.STARTED, Kind.JOINED, Kind.PAUSED);
-        assertThat(history.entries())
-                .last()
-                .returns(Duration.ofSeconds(90), HistoryEntry::duration);
+        assertThat(history.entries()).last().returns(Duration.ofSeconds(90), HistoryEntry::duration);
     }
 
     @Test
@@ -239,9 +208,7 @@ class HistoryTest {
         assertThat(history.activity().lastReply()).isEqualTo(now);
         assertThat(history.entries())
                 .extracting(HistoryEntry::kind, HistoryEntry::duration)
-                .endsWith(
-                        tuple(Kind.ISOLATED, null),
-                        tuple(Kind.RECONNECTED, Duration.ofSeconds(400)));
+                .endsWith(tuple(Kind.ISOLATED, null), tuple(Kind.RECONNECTED, Duration.ofSeconds(400)));
     }
 
     @Test

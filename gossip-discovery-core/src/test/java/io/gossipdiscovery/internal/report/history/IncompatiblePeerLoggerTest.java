@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.model.Address;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class IncompatiblePeerLoggerTest {
     private static final Address PEER = Address.parse("10.0.0.1:7946");
@@ -17,8 +15,7 @@ class IncompatiblePeerLoggerTest {
 
     private final List<String> lines = new ArrayList<>();
     private long now;
-    private final IncompatiblePeerLogger conflicts =
-            new IncompatiblePeerLogger(lines::add, () -> now);
+    private final IncompatiblePeerLogger conflicts = new IncompatiblePeerLogger(lines::add, () -> now);
 
     @Test
     void aPeerIsLoggedOnceAndExplainedWhileTheConflictLasts() {

@@ -5,7 +5,6 @@ import static io.gossipdiscovery.internal.report.history.TestMembers.node;
 import static io.gossipdiscovery.internal.report.history.TestMembers.reply;
 import static io.gossipdiscovery.internal.report.history.TestMembers.unknown;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -20,12 +19,10 @@ import io.gossipdiscovery.internal.swim.runtime.ProbeResult.ReplyPath;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult.TcpAnswer;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 class MemberHistoryTest {
     private static final NodeId SELF = node(1, 10);
@@ -51,23 +48,20 @@ class MemberHistoryTest {
     void aDeathIsExplained() {
         history.memberChanged(null, member(SELF, "shop-1", MemberStatus.ALIVE));
         history.memberChanged(null, member(CART, "cart-2", MemberStatus.ALIVE));
-        history.probeEnded(
-                new ProbeResult(
-                        STOCK,
-                        null,
-                        FailureEvidence.FROZEN,
-                        3,
-                        List.of(CART),
-                        List.of(ORDERS),
-                        TcpAnswer.ACCEPTED,
-                        600_000_000));
+        history.probeEnded(new ProbeResult(
+                STOCK,
+                null,
+                FailureEvidence.FROZEN,
+                3,
+                List.of(CART),
+                List.of(ORDERS),
+                TcpAnswer.ACCEPTED,
+                600_000_000));
         history.localHealthChanged(2);
-        history.memberSuspected(
-                new Rumor.Suspect(STOCK, 4, CART, FailureEvidence.FROZEN), 2, 2_000_000_000);
+        history.memberSuspected(new Rumor.Suspect(STOCK, 4, CART, FailureEvidence.FROZEN), 2, 2_000_000_000);
         Instant suspected = now;
         now = now.plusSeconds(2);
-        history.memberDeclaredDead(
-                new Rumor.Dead(STOCK, 4, SELF, 0, FailureEvidence.FROZEN, CART), true);
+        history.memberDeclaredDead(new Rumor.Dead(STOCK, 4, SELF, 0, FailureEvidence.FROZEN, CART), true);
         assertThat(steps(STOCK))
                 .containsExactly(
                         new Step(
@@ -79,12 +73,7 @@ class MemberHistoryTest {
                                 0,
                                 false,
                                 new Probe(
-                                        600,
-                                        3,
-                                        null,
-                                        List.of("cart-2"),
-                                        List.of("10.0.0.4:7946"),
-                                        TcpAnswer.ACCEPTED),
+                                        600, 3, null, List.of("cart-2"), List.of("10.0.0.4:7946"), TcpAnswer.ACCEPTED),
                                 null),
                         new Step(
                                 suspected,
@@ -102,11 +91,7 @@ class MemberHistoryTest {
                                 2,
                                 false,
                                 null,
-                                new Report(
-                                        List.of("shop-1", "cart-2"),
-                                        FailureEvidence.FROZEN,
-                                        2,
-                                        null)));
+                                new Report(List.of("shop-1", "cart-2"), FailureEvidence.FROZEN, 2, null)));
     }
 
     @Test
@@ -114,8 +99,7 @@ class MemberHistoryTest {
         suspect(STOCK, 1);
         history.probeEnded(reply(STOCK, ReplyPath.HELPER, 2, 210));
         history.probeEnded(reply(STOCK, ReplyPath.UDP, 1, 1));
-        history.memberChanged(
-                unknown(STOCK, MemberStatus.SUSPECT), unknown(STOCK, MemberStatus.ALIVE));
+        history.memberChanged(unknown(STOCK, MemberStatus.SUSPECT), unknown(STOCK, MemberStatus.ALIVE));
         history.probeEnded(reply(STOCK, ReplyPath.UDP, 1, 1));
         assertThat(steps(STOCK))
                 .extracting(Step::text)
@@ -128,8 +112,7 @@ class MemberHistoryTest {
     @Test
     void aRestartMarksWhatHappenedToTheEarlierProcess() {
         suspect(STOCK, 1);
-        history.memberChanged(
-                unknown(STOCK, MemberStatus.SUSPECT), unknown(node(2, 101), MemberStatus.ALIVE));
+        history.memberChanged(unknown(STOCK, MemberStatus.SUSPECT), unknown(node(2, 101), MemberStatus.ALIVE));
         assertThat(steps(STOCK))
                 .extracting(Step::kind, Step::earlier)
                 .containsExactly(tuple(Kind.SUSPECTED, true), tuple(Kind.RESTARTED, false));
@@ -140,8 +123,7 @@ class MemberHistoryTest {
         history.suspicionRefuted(new Rumor.Suspect(SELF, 1, CART, NO_REPLY), 2);
         assertThat(steps(SELF))
                 .extracting(Step::text)
-                .containsExactly(
-                        "suspected by 10.0.0.3:7946: no reply", "refuted that it is SUSPECT");
+                .containsExactly("suspected by 10.0.0.3:7946: no reply", "refuted that it is SUSPECT");
     }
 
     @Test

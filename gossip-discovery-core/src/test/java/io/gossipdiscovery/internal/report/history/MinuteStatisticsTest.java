@@ -3,16 +3,13 @@ package io.gossipdiscovery.internal.report.history;
 import static io.gossipdiscovery.internal.report.history.TestMembers.noReply;
 import static io.gossipdiscovery.internal.report.history.TestMembers.node;
 import static io.gossipdiscovery.internal.report.history.TestMembers.reply;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.report.history.NodeActivity.Minute;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult.ReplyPath;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 
 class MinuteStatisticsTest {
     private static final NodeId PEER = node(2, 1);
@@ -36,8 +33,7 @@ class MinuteStatisticsTest {
         minutes.probeEnded(reply(PEER, ReplyPath.UDP, 1, 4));
         bytes = 1300;
         assertThat(minutes.list())
-                .containsExactly(
-                        new Minute(3, 2000, 6, 2, 1, 1000), new Minute(1, 4000, 1, 0, 0, 300));
+                .containsExactly(new Minute(3, 2000, 6, 2, 1, 1000), new Minute(1, 4000, 1, 0, 0, 300));
     }
 
     @Test

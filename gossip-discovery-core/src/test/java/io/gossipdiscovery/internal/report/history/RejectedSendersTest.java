@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.internal.report.history.NodeActivity.RejectedSender;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.model.Address;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Instant;
+import org.junit.jupiter.api.Test;
 
 class RejectedSendersTest {
     private static final Instant START = Instant.parse("2026-01-02T03:04:05Z");

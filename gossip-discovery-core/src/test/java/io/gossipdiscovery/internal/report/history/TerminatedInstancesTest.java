@@ -6,7 +6,6 @@ import static io.gossipdiscovery.internal.report.history.TestMembers.unknown;
 import static io.gossipdiscovery.model.MemberStatus.ALIVE;
 import static io.gossipdiscovery.model.MemberStatus.DEAD;
 import static io.gossipdiscovery.model.MemberStatus.LEFT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.report.history.TerminatedInstance.Cause;
@@ -18,15 +17,13 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TerminatedInstancesTest {
     private static final NodeId SELF = node(1, 100);
@@ -52,9 +49,7 @@ class TerminatedInstancesTest {
         Instant died = START.plusSeconds(8);
         now = died.plusSeconds(3600);
         assertThat(history.terminatedInstances())
-                .containsExactly(
-                        new TerminatedInstance(
-                                VETS, vets.instances().get(0), Cause.DIED, died, refused));
+                .containsExactly(new TerminatedInstance(VETS, vets.instances().get(0), Cause.DIED, died, refused));
         now = now.plusSeconds(1);
         assertThat(ended()).isEmpty();
     }
@@ -173,9 +168,7 @@ class TerminatedInstancesTest {
         for (int i = 0; i < 600; i++) {
             change(member(VETS, "job" + i + "-1", ALIVE));
         }
-        assertThat(ended())
-                .hasSize(TerminatedInstances.MAX_INSTANCES)
-                .endsWith("job598-1 DEREGISTERED");
+        assertThat(ended()).hasSize(TerminatedInstances.MAX_INSTANCES).endsWith("job598-1 DEREGISTERED");
     }
 
     private static Member successor(String id, InstanceStatus registered, MemberStatus status) {

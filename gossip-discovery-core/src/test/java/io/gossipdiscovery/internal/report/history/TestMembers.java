@@ -10,7 +10,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,23 +32,19 @@ final class TestMembers {
         return member(id, name, status, "", InstanceStatus.UP);
     }
 
-    static Member member(
-            NodeId id, String name, MemberStatus status, String version, InstanceStatus instance) {
-        Instance first =
-                Instance.of(name.replaceFirst("-.*", ""), name, "10.0.0.7", 8080)
-                        .withVersion(version)
-                        .withStatus(instance);
+    static Member member(NodeId id, String name, MemberStatus status, String version, InstanceStatus instance) {
+        Instance first = Instance.of(name.replaceFirst("-.*", ""), name, "10.0.0.7", 8080)
+                .withVersion(version)
+                .withStatus(instance);
         NodeMetadata metadata = NodeMetadata.first(Map.of()).next(List.of(first));
         return new Member(id, status, 1, Optional.of(metadata));
     }
 
     static ProbeResult reply(NodeId target, ReplyPath path, int attempts, long millis) {
-        return new ProbeResult(
-                target, path, null, attempts, List.of(), List.of(), null, millis * 1_000_000);
+        return new ProbeResult(target, path, null, attempts, List.of(), List.of(), null, millis * 1_000_000);
     }
 
     static ProbeResult noReply(NodeId target) {
-        return new ProbeResult(
-                target, null, FailureEvidence.NO_REPLY, 3, List.of(), List.of(), null, 600_000_000);
+        return new ProbeResult(target, null, FailureEvidence.NO_REPLY, 3, List.of(), List.of(), null, 600_000_000);
     }
 }

@@ -18,9 +18,6 @@ import io.gossipdiscovery.internal.report.metrics.CallReport.Callee;
 import io.gossipdiscovery.internal.report.metrics.CallReport.Fault;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -30,6 +27,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 class LocalCallsTest {
 
@@ -96,10 +94,8 @@ class LocalCallsTest {
         stock.start("a", now).end(ConnectionFailure.REFUSED, now);
         assertThat(report().services().get(0).faults()).isEmpty();
 
-        stock.checked(
-                stock.wantedChecks().get(0), Optional.of(ConnectionFailure.REFUSED), ++now, now);
-        assertThat(report().services().get(0).faults())
-                .containsExactly(new Fault("a", 80, InstanceFault.REFUSED));
+        stock.checked(stock.wantedChecks().get(0), Optional.of(ConnectionFailure.REFUSED), ++now, now);
+        assertThat(report().services().get(0).faults()).containsExactly(new Fault("a", 80, InstanceFault.REFUSED));
 
         now += 30 * SECOND;
         assertThat(report().services().get(0).faults()).isEmpty();
@@ -121,8 +117,9 @@ class LocalCallsTest {
 
     @Test
     void aReportFitsIntoAResponseAndKeepsTheServicesWithErrors() {
-        List<Balancer<String>> all =
-                IntStream.range(0, 70).mapToObj(it -> add("%0128d".formatted(it), "a")).toList();
+        List<Balancer<String>> all = IntStream.range(0, 70)
+                .mapToObj(it -> add("%0128d".formatted(it), "a"))
+                .toList();
         for (int second = 0; second < CallSeries.SECONDS; second++, now += SECOND) {
             for (int bin = 0; bin < CallCounts.BINS; bin++) {
                 long start = now - (1_000_000L << bin);
@@ -152,25 +149,17 @@ class LocalCallsTest {
         Random random = new Random(1);
         for (int i = 0; i < 20_000; i++) {
             byte[] bytes = valid.clone();
-            random.ints(random.nextInt(1, 4), 0, bytes.length)
-                    .forEach(at -> bytes[at] = (byte) random.nextInt());
+            random.ints(random.nextInt(1, 4), 0, bytes.length).forEach(at -> bytes[at] = (byte) random.nextInt());
 
             assertThat(REQUEST.decodeResponse(bytes).stream().flatMap(it -> it.services().stream()))
                     .as(HexFormat.of().formatHex(bytes))
-                    .allMatch(
-                            it ->
-                                    TextSanitizer.isPrintable(it.service())
-                                            && sum(it).errors() <= sum(it).calls());
+                    .allMatch(it -> TextSanitizer.isPrintable(it.service()) && sum(it).errors() <= sum(it).calls());
         }
     }
 
     private Balancer<String> add(String service, String... hosts) {
         Balancer<String> balancer =
-                new Balancer<>(
-                        host -> new Target(host, 80),
-                        () -> 0.5,
-                        Balancer.DEFAULT_EJECTION_TIME,
-                        true);
+                new Balancer<>(host -> new Target(host, 80), () -> 0.5, Balancer.DEFAULT_EJECTION_TIME, true);
         balancer.update(
                 Stream.of(hosts).map(it -> Candidate.of(it, Priority.HEALTHY)).toList(), now);
         balancers.add(new NamedBalancer(service, balancer));

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.swim.events;
 
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.TestNode;
@@ -9,10 +8,8 @@ import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** A member claims that a publisher has ended. The claim is authentic, but may be false. */
 class EventReceiverTest {

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.swim.events;
 
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.TestNode;
@@ -10,10 +9,8 @@ import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** Queries and answers travel by UDP or TCP, which lose packets. */
 class QueryExchangeTest {
@@ -105,8 +102,9 @@ class QueryExchangeTest {
     }
 
     private List<TestNode.Sent> queries() {
-        List<TestNode.Sent> queries =
-                node.sent.stream().filter(s -> s.message() instanceof Message.Query).toList();
+        List<TestNode.Sent> queries = node.sent.stream()
+                .filter(s -> s.message() instanceof Message.Query)
+                .toList();
         node.sent.clear();
         return queries;
     }

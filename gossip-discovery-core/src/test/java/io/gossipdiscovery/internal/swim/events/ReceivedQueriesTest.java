@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
 import org.junit.jupiter.api.Test;
 
 class ReceivedQueriesTest {

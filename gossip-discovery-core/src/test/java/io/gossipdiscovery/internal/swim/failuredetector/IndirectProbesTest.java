@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.swim.failuredetector;
 
 import static io.gossipdiscovery.internal.swim.TestContext.advance;
 import static io.gossipdiscovery.internal.swim.TestContext.nodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,11 +18,9 @@ import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 
 /** A node that cannot send for a while can help again afterwards. */
 class IndirectProbesTest implements SwimListener {
@@ -58,8 +55,7 @@ class IndirectProbesTest implements SwimListener {
         }
         isBroken = true;
         for (int i = 0; i < IndirectProbes.CAPACITY; i++) {
-            assertThatThrownBy(() -> advance(context, 200))
-                    .isInstanceOf(IllegalStateException.class);
+            assertThatThrownBy(() -> advance(context, 200)).isInstanceOf(IllegalStateException.class);
         }
         isBroken = false;
         advance(context, 5_000);

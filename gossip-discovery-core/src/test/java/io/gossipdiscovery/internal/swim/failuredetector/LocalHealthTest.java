@@ -3,19 +3,16 @@ package io.gossipdiscovery.internal.swim.failuredetector;
 import static io.gossipdiscovery.internal.config.Setting.HEALTH_CEILING;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.TestContext;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
-
-import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 
 class LocalHealthTest {
     private final List<Integer> scores = new ArrayList<>();
@@ -50,18 +47,16 @@ class LocalHealthTest {
     }
 
     private LocalHealth withMaximum(int maximum) {
-        NodeConfig probe =
-                NodeConfig.lan()
-                        .with(PROBE_INTERVAL, Duration.ofSeconds(1))
-                        .with(PROBE_TIMEOUT, Duration.ofMillis(200))
-                        .with(HEALTH_CEILING, maximum);
-        SwimListener listener =
-                new SwimListener() {
-                    @Override
-                    public void localHealthChanged(int score) {
-                        scores.add(score);
-                    }
-                };
+        NodeConfig probe = NodeConfig.lan()
+                .with(PROBE_INTERVAL, Duration.ofSeconds(1))
+                .with(PROBE_TIMEOUT, Duration.ofMillis(200))
+                .with(HEALTH_CEILING, maximum);
+        SwimListener listener = new SwimListener() {
+            @Override
+            public void localHealthChanged(int score) {
+                scores.add(score);
+            }
+        };
         return new LocalHealth(TestContext.of(probe, listener));
     }
 }

@@ -5,7 +5,6 @@ import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import static io.gossipdiscovery.internal.swim.TestNode.MILLI;
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -15,15 +14,13 @@ import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Visibility;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /** How a node learns which members have its metadata. */
 class PropagationTest {
@@ -131,8 +128,7 @@ class PropagationTest {
 
     @Test
     void eachRoundAsksALimitedNumberOfMembers() {
-        NodeId[] members =
-                IntStream.range(2, 102).mapToObj(i -> nodeId(i, 1)).toArray(NodeId[]::new);
+        NodeId[] members = IntStream.range(2, 102).mapToObj(i -> nodeId(i, 1)).toArray(NodeId[]::new);
         TestNode node = withService(members);
         awaitVisible(node, 1, 1.0);
         node.run(0);
@@ -156,10 +152,7 @@ class PropagationTest {
         node.run(100);
         assertThat(sentPings(node))
                 .singleElement()
-                .satisfies(
-                        s ->
-                                assertThat(ownRumors(s))
-                                        .containsExactly(new Rumor.MetadataVersion(SELF, 2)));
+                .satisfies(s -> assertThat(ownRumors(s)).containsExactly(new Rumor.MetadataVersion(SELF, 2)));
     }
 
     @Test
@@ -255,10 +248,9 @@ class PropagationTest {
 
     /** Returns a node that probes so rarely that each ping asks for the known metadata version. */
     private static TestNode withoutProbes(NodeId... members) {
-        NodeConfig rareProbes =
-                NodeConfig.lan()
-                        .with(PROBE_INTERVAL, Duration.ofMinutes(1))
-                        .with(PROBE_TIMEOUT, Duration.ofMillis(200));
+        NodeConfig rareProbes = NodeConfig.lan()
+                .with(PROBE_INTERVAL, Duration.ofMinutes(1))
+                .with(PROBE_TIMEOUT, Duration.ofMillis(200));
         TestNode node = new TestNode(rareProbes);
         for (NodeId member : members) {
             node.receive(member, new Rumor.Alive(member, 1));
@@ -276,7 +268,9 @@ class PropagationTest {
     }
 
     private static List<TestNode.Sent> sentPings(TestNode node) {
-        return node.sent.stream().filter(s -> s.message() instanceof Message.Ping).toList();
+        return node.sent.stream()
+                .filter(s -> s.message() instanceof Message.Ping)
+                .toList();
     }
 
     private static List<Rumor> ownRumors(TestNode.Sent sent) {

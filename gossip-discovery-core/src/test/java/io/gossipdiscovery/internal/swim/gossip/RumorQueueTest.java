@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.swim.gossip;
 
 import static io.gossipdiscovery.internal.swim.TestContext.nodeId;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.Message;
@@ -11,10 +10,8 @@ import io.gossipdiscovery.internal.swim.message.PacketWriter;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.Address;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class RumorQueueTest {
     private final RumorQueue queue = new RumorQueue();
@@ -34,8 +31,7 @@ class RumorQueueTest {
     void aNewerRumorReplacesTheOldOneAboutAMember() {
         queue.add(new Rumor.Alive(nodeId(1, 1), 1));
         queue.add(new Rumor.Suspect(nodeId(1, 1), 1, nodeId(2, 1), NO_REPLY));
-        assertThat(packet(1400, 9))
-                .containsExactly(new Rumor.Suspect(nodeId(1, 1), 1, nodeId(2, 1), NO_REPLY));
+        assertThat(packet(1400, 9)).containsExactly(new Rumor.Suspect(nodeId(1, 1), 1, nodeId(2, 1), NO_REPLY));
     }
 
     @Test

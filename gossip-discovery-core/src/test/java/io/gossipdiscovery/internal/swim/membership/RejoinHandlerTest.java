@@ -4,7 +4,6 @@ import static io.gossipdiscovery.internal.swim.TestNode.MILLI;
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.TestNode;
@@ -12,11 +11,9 @@ import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.BitSet;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** A node that was out of touch reports a loss, and catches up before it announces its return. */
 class RejoinHandlerTest {

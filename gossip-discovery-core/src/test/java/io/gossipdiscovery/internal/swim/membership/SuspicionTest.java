@@ -4,7 +4,6 @@ import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.CONNECTION_REFUSED;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.FROZEN;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -12,17 +11,14 @@ import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
+import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import java.time.Duration;
-
 class SuspicionTest {
-    private static final NodeConfig CONFIG =
-            NodeConfig.lan().with(SUSPICION_MINIMUM, Duration.ofSeconds(2));
+    private static final NodeConfig CONFIG = NodeConfig.lan().with(SUSPICION_MINIMUM, Duration.ofSeconds(2));
     private static final long SECOND = 1_000_000_000L;
 
     @ParameterizedTest(name = "{0} of {1} confirmations leave {2} of 2000 to 6000 ms")

@@ -1,18 +1,15 @@
 package io.gossipdiscovery.internal.swim.message;
 
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.catalog.records.TestRecords;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HostileBytesTest {
     /** Magic and checksum. */
@@ -21,9 +18,7 @@ class HostileBytesTest {
     @Test
     void aTruncatedPacketIsRejectedUnlessItEndsAfterARumor() {
         List<Rumor> rumors =
-                List.of(
-                        new Rumor.Suspect(Samples.A, 3, Samples.B, NO_REPLY),
-                        new Rumor.Alive(Samples.B, 1));
+                List.of(new Rumor.Suspect(Samples.A, 3, Samples.B, NO_REPLY), new Rumor.Alive(Samples.B, 1));
         for (Message message : Samples.messages()) {
             byte[] whole = Samples.packet(message, rumors);
             int withoutRumors = Samples.packet(message, List.of()).length;
@@ -45,8 +40,7 @@ class HostileBytesTest {
 
     @Test
     void aSingleFlippedBitIsNoticed() {
-        byte[] packet =
-                Samples.packet(new Message.Ping(1, 2, 0), List.of(new Rumor.Alive(Samples.B, 1)));
+        byte[] packet = Samples.packet(new Message.Ping(1, 2, 0), List.of(new Rumor.Alive(Samples.B, 1)));
         for (int bit = 0; bit < packet.length * 8; bit++) {
             byte[] altered = packet.clone();
             altered[bit / 8] ^= (byte) (1 << bit % 8);
@@ -60,9 +54,7 @@ class HostileBytesTest {
         Random random = new Random(seed);
         for (int i = 0; i < 5_000; i++) {
             List<Message> messages = Samples.messages();
-            byte[] packet =
-                    Samples.packet(
-                            messages.get(random.nextInt(messages.size())), Samples.rumors(random));
+            byte[] packet = Samples.packet(messages.get(random.nextInt(messages.size())), Samples.rumors(random));
             for (int flips = 1 + random.nextInt(8); flips > 0; flips--) {
                 packet[random.nextInt(packet.length)] ^= (byte) (1 << random.nextInt(8));
             }
@@ -80,10 +72,7 @@ class HostileBytesTest {
             byte[] content = TestRecords.encode(Samples.metadata(random));
             content[random.nextInt(content.length)] = (byte) random.nextInt();
             int length = random.nextInt(content.length + 1);
-            refused +=
-                    TestRecords.decode(1, Arrays.copyOf(content, length), reason -> {}) == null
-                            ? 1
-                            : 0;
+            refused += TestRecords.decode(1, Arrays.copyOf(content, length), reason -> {}) == null ? 1 : 0;
         }
         assertThat(refused).isPositive();
     }

@@ -2,9 +2,8 @@ package io.gossipdiscovery.internal.swim.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-
 import java.util.Collections;
+import org.junit.jupiter.api.Test;
 
 class PacketWriterTest {
     @Test
@@ -30,7 +29,6 @@ class PacketWriterTest {
     }
 
     private static Packet read(PacketWriter writer) {
-        return new PacketReader(Samples.CLUSTER)
-                .read(TransportKind.TCP, Samples.A.address(), writer.finish());
+        return new PacketReader(Samples.CLUSTER).read(TransportKind.TCP, Samples.A.address(), writer.finish());
     }
 }

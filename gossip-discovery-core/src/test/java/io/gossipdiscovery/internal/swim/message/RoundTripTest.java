@@ -4,16 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.junit.jupiter.api.Assertions;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RoundTripTest {
     @ParameterizedTest(name = "seed {0}")
@@ -78,13 +76,11 @@ class RoundTripTest {
 
     @Test
     void aRumorOfAnUnknownKindIsSkipped() {
-        byte[] packet =
-                Samples.packet(new Message.Gossip(), List.of(new Rumor.Alive(Samples.B, 4)));
+        byte[] packet = Samples.packet(new Message.Gossip(), List.of(new Rumor.Alive(Samples.B, 4)));
         byte[] unknown = {99, 3, 1, 2, 3};
         byte[] both = Arrays.copyOf(packet, packet.length + unknown.length);
         System.arraycopy(unknown, 0, both, packet.length, unknown.length);
-        assertThat(Samples.read(Samples.withChecksum(both)).rumors())
-                .containsExactly(new Rumor.Alive(Samples.B, 4));
+        assertThat(Samples.read(Samples.withChecksum(both)).rumors()).containsExactly(new Rumor.Alive(Samples.B, 4));
     }
 
     @Test

@@ -5,7 +5,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -68,8 +67,7 @@ final class Samples {
             rumors.add(
                     switch (random.nextInt(5)) {
                         case 0 -> new Rumor.Alive(about, number);
-                        case 1 ->
-                                new Rumor.Suspect(about, number, nodeId(random), evidence(random));
+                        case 1 -> new Rumor.Suspect(about, number, nodeId(random), evidence(random));
                         case 2 -> dead(about, number, random);
                         case 3 -> new Rumor.Left(about, number, random.nextInt(5000));
                         default -> new Rumor.MetadataVersion(about, number);
@@ -80,13 +78,7 @@ final class Samples {
 
     private static Rumor dead(NodeId about, long number, Random random) {
         NodeId secondReporter = random.nextBoolean() ? nodeId(random) : null;
-        return new Rumor.Dead(
-                about,
-                number,
-                nodeId(random),
-                random.nextInt(5000),
-                evidence(random),
-                secondReporter);
+        return new Rumor.Dead(about, number, nodeId(random), random.nextInt(5000), evidence(random), secondReporter);
     }
 
     private static FailureEvidence evidence(Random random) {
@@ -108,21 +100,14 @@ final class Samples {
                 metadata.put("key" + j, "wért €" + random.nextInt());
             }
             InstanceStatus[] statuses = InstanceStatus.values();
-            instances.add(
-                    Instance.of(
-                                    "service" + i,
-                                    "íd" + random.nextInt(),
-                                    "host",
-                                    random.nextInt(65536))
-                            .withSecure(random.nextBoolean())
-                            .withStatus(statuses[random.nextInt(statuses.length)])
-                            .withVersion("1." + random.nextInt())
-                            .withMetadata(metadata));
+            instances.add(Instance.of("service" + i, "íd" + random.nextInt(), "host", random.nextInt(65536))
+                    .withSecure(random.nextBoolean())
+                    .withStatus(statuses[random.nextInt(statuses.length)])
+                    .withVersion("1." + random.nextInt())
+                    .withMetadata(metadata));
         }
         return new NodeMetadata(
-                1 + random.nextInt(1000),
-                new TreeMap<>(Map.of("zone", "z" + random.nextInt())),
-                instances);
+                1 + random.nextInt(1000), new TreeMap<>(Map.of("zone", "z" + random.nextInt())), instances);
     }
 
     /** Writes a valid checksum into the packet. */
@@ -144,8 +129,7 @@ final class Samples {
 
     /** Reads a packet that must be valid. */
     static Packet read(byte[] packet) {
-        return new PacketReader(CLUSTER)
-                .read(TransportKind.UDP, A.address(), ByteBuffer.wrap(packet));
+        return new PacketReader(CLUSTER).read(TransportKind.UDP, A.address(), ByteBuffer.wrap(packet));
     }
 
     /** Returns why a packet is invalid, or null if it is valid. */

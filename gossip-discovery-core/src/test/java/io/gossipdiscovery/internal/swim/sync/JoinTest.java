@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.swim.sync;
 
 import static io.gossipdiscovery.internal.swim.TestNode.metadata;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -14,13 +13,11 @@ import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** A node joins the cluster, registers its first instance, and looks for missing nodes. */
 class JoinTest {
@@ -66,14 +63,17 @@ class JoinTest {
         List<Address> absent = tenPortsFrom(nodeId(3, 1).address());
         joined.swim.setSeeds(
                 joined.now,
-                Stream.concat(tenPortsFrom(SEED.address()).stream(), absent.stream()).toList());
+                Stream.concat(tenPortsFrom(SEED.address()).stream(), absent.stream())
+                        .toList());
         joined.runWithReplies(60_000);
 
         assertThat(searched(joined, 10_000)).hasSameElementsAs(absent);
     }
 
     private static List<Address> tenPortsFrom(Address first) {
-        return IntStream.range(0, 10).mapToObj(it -> first.withPort(first.port() + it)).toList();
+        return IntStream.range(0, 10)
+                .mapToObj(it -> first.withPort(first.port() + it))
+                .toList();
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.swim.sync;
 
 import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.catalog.records.TestRecords;
@@ -16,11 +15,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.SiteLink;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,14 +27,16 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A delta has the effect of the whole metadata, or none. */
 class MetadataDeltaTest {
     private static final NodeId OWNER = nodeId(2, 1);
 
     /** Makes the metadata large enough for deltas. */
-    private static final SortedMap<String, String> LABELS =
-            new TreeMap<>(Map.of("notes", "x".repeat(300)));
+    private static final SortedMap<String, String> LABELS = new TreeMap<>(Map.of("notes", "x".repeat(300)));
 
     private final TestNode node = TestNode.withMembers(OWNER);
 
@@ -51,8 +47,9 @@ class MetadataDeltaTest {
         Random random = new Random(seed);
         int applied = 0;
         for (int round = 0; round < 100; round++) {
-            List<NodeMetadata> versions =
-                    IntStream.rangeClosed(1, 6).mapToObj(it -> random(it, random)).toList();
+            List<NodeMetadata> versions = IntStream.rangeClosed(1, 6)
+                    .mapToObj(it -> random(it, random))
+                    .toList();
             List<Rumor> rumors = new ArrayList<>();
             for (int i = 0; i < 8; i++) {
                 int to = 1 + random.nextInt(5);
@@ -103,18 +100,13 @@ class MetadataDeltaTest {
     void aDeltaCannotBringAnInstanceThatTheWholeCouldNot() {
         node.receive(OWNER, whole(version(1, "a")));
         ExternalInstance local =
-                new ExternalInstance(
-                        Instance.of("db", "b", "169.254.169.254", 80),
-                        ExternalState.ELSEWHERE,
-                        1,
-                        false);
+                new ExternalInstance(Instance.of("db", "b", "169.254.169.254", 80), ExternalState.ELSEWHERE, 1, false);
 
         node.receive(
                 OWNER,
                 delta(
                         version(1, "a"),
-                        new NodeMetadata(
-                                2, LABELS, List.of(), List.of(external("a"), local), List.of())));
+                        new NodeMetadata(2, LABELS, List.of(), List.of(external("a"), local), List.of())));
 
         assertThat(known(node)).isEqualTo(version(2, "a"));
         assertThat(node.rejections).containsExactly(DropReason.INVALID_INSTANCE);
@@ -161,9 +153,7 @@ class MetadataDeltaTest {
             external.add(external("new-" + i));
             node.setInstances(List.of(), external, List.of());
         }
-        external.add(
-                new ExternalInstance(
-                        external("other").instance(), ExternalState.ELSEWHERE, 2, true));
+        external.add(new ExternalInstance(external("other").instance(), ExternalState.ELSEWHERE, 2, true));
 
         node.setInstances(List.of(), external, List.of());
 
@@ -184,27 +174,17 @@ class MetadataDeltaTest {
         List<ExternalInstance> external = new ArrayList<>();
         for (String id : List.of("a", "b", "c", "d")) {
             if (random.nextInt(4) > 0) {
-                external.add(
-                        new ExternalInstance(
-                                external(id).instance(),
-                                ExternalState.BESIDE,
-                                1 + random.nextInt(2),
-                                random.nextInt(5) == 0));
+                external.add(new ExternalInstance(
+                        external(id).instance(), ExternalState.BESIDE, 1 + random.nextInt(2), random.nextInt(5) == 0));
             }
         }
-        List<Instance> own = random.nextBoolean() ? List.of() : List.of(external("own").instance());
+        List<Instance> own =
+                random.nextBoolean() ? List.of() : List.of(external("own").instance());
         List<SiteLink> links = new ArrayList<>();
         for (String site : List.of("ap", "us")) {
             if (random.nextBoolean()) {
-                links.add(
-                        new SiteLink(
-                                "eu",
-                                site,
-                                random.nextInt(2),
-                                SiteLink.State.LINKED,
-                                Instant.EPOCH,
-                                Duration.ZERO,
-                                ""));
+                links.add(new SiteLink(
+                        "eu", site, random.nextInt(2), SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, ""));
             }
         }
         return new NodeMetadata(version, LABELS, own, external, links);
@@ -220,8 +200,7 @@ class MetadataDeltaTest {
     }
 
     private static ExternalInstance external(String id) {
-        return new ExternalInstance(
-                Instance.of("DB", id, "10.9.0.1", 5432), ExternalState.ELSEWHERE, 1, false);
+        return new ExternalInstance(Instance.of("DB", id, "10.9.0.1", 5432), ExternalState.ELSEWHERE, 1, false);
     }
 
     private static Rumor.Metadata whole(NodeMetadata metadata) {

@@ -4,7 +4,6 @@ import static io.gossipdiscovery.internal.swim.TestNode.SELF;
 import static io.gossipdiscovery.internal.swim.TestNode.metadata;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 import static io.gossipdiscovery.internal.swim.message.FailureEvidence.NO_REPLY;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.catalog.records.TestRecords;
@@ -18,15 +17,13 @@ import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /** Two nodes with different views exchange only what differs. */
 class SyncTest {
@@ -53,8 +50,7 @@ class SyncTest {
         TestNode node = withEqualView();
         Message.SyncRequest earlierView = requestSync(node);
         List<NodeId> latest = owners(500); // enough to change each bucket
-        latest.forEach(
-                owner -> node.receive(A, new Rumor.Alive(owner, 1), metadata(owner, 1, "shop")));
+        latest.forEach(owner -> node.receive(A, new Rumor.Alive(owner, 1), metadata(owner, 1, "shop")));
         node.sent.clear();
 
         node.receiveByTcp(A, earlierView);
@@ -125,8 +121,7 @@ class SyncTest {
     @Test
     void aUdpOnlyRequestFromAnUnprovenAddressIsAnsweredWithAPing() {
         TestNode node = withEqualView();
-        Message.SyncRequest request =
-                new Message.SyncRequest(1, 0, true, Collections.nCopies(1 << BITS, (short) 0));
+        Message.SyncRequest request = new Message.SyncRequest(1, 0, true, Collections.nCopies(1 << BITS, (short) 0));
         node.receive(A, request);
         assertThat(node.sent).singleElement().matches(s -> s.message() instanceof Message.Ping);
     }
@@ -139,9 +134,7 @@ class SyncTest {
         }
         assertThat(node.sent.stream().filter(s -> s.message() instanceof Message.SyncReply))
                 .hasSize(REQUESTS_PER_INTERVAL);
-        assertThat(node.rejections)
-                .hasSize(2_000 - REQUESTS_PER_INTERVAL)
-                .containsOnly(DropReason.CAPACITY);
+        assertThat(node.rejections).hasSize(2_000 - REQUESTS_PER_INTERVAL).containsOnly(DropReason.CAPACITY);
     }
 
     @Test
@@ -178,10 +171,7 @@ class SyncTest {
         Message.SyncRequest request = requestSync(node);
         node.sent.clear();
 
-        node.receive(
-                A,
-                new Message.SyncReply(request.salt(), BITS, new BitSet()),
-                new Rumor.Alive(B, 1));
+        node.receive(A, new Message.SyncReply(request.salt(), BITS, new BitSet()), new Rumor.Alive(B, 1));
 
         assertThat(node.sentRumors(Rumor.Left.class)).extracting(Rumor::about).containsExactly(B);
     }
@@ -194,10 +184,7 @@ class SyncTest {
         Message.SyncRequest request = node.takeSent(Message.SyncRequest.class).get(0);
         assertThat(node.swim.peers()).isZero();
 
-        node.receive(
-                A,
-                new Message.SyncReply(request.salt(), BITS, new BitSet()),
-                new Rumor.Alive(A, 1));
+        node.receive(A, new Message.SyncReply(request.salt(), BITS, new BitSet()), new Rumor.Alive(A, 1));
         assertThat(node.swim.peers()).isOne();
     }
 
@@ -223,16 +210,14 @@ class SyncTest {
     @Test
     void metadataThatDoesNotFitIntoASyncReplyIsAnnounced() {
         TestNode node = withEqualView();
-        List<NodeId> neighbours =
-                IntStream.range(100, 100_000)
-                        .mapToObj(i -> nodeId(i, 100))
-                        .filter(id -> TrackedMember.hash(id.address()) >>> 64 - BITS == 7)
-                        .limit(17)
-                        .toList();
+        List<NodeId> neighbours = IntStream.range(100, 100_000)
+                .mapToObj(i -> nodeId(i, 100))
+                .filter(id -> TrackedMember.hash(id.address()) >>> 64 - BITS == 7)
+                .limit(17)
+                .toList();
         neighbours.forEach(owner -> node.receive(owner, largeMetadata(owner)));
         node.sent.clear();
-        node.receiveByTcp(
-                A, new Message.SyncRequest(1, 0, false, Collections.nCopies(1 << BITS, (short) 1)));
+        node.receiveByTcp(A, new Message.SyncRequest(1, 0, false, Collections.nCopies(1 << BITS, (short) 1)));
         assertThat(node.sentRumors(Rumor.StatusRumor.class))
                 .extracting(Rumor::about)
                 .containsAll(neighbours);
@@ -282,9 +267,7 @@ class SyncTest {
         assertThat(node.takeSent(Message.SyncRequest.class))
                 .filteredOn(Message.SyncRequest::isUdpOnly)
                 .isNotEmpty()
-                .allMatch(
-                        request ->
-                                request.bucketHashes().size() == 1 << WireFormat.MAX_BUCKET_BITS);
+                .allMatch(request -> request.bucketHashes().size() == 1 << WireFormat.MAX_BUCKET_BITS);
     }
 
     @Test
@@ -333,10 +316,9 @@ class SyncTest {
         for (String key : List.of("a", "b", "c")) {
             text.put(key, "x".repeat(1_024));
         }
-        List<Instance> instances =
-                IntStream.range(0, 20)
-                        .mapToObj(i -> Instance.of("shop", "i" + i, "h", 1).withMetadata(text))
-                        .toList();
+        List<Instance> instances = IntStream.range(0, 20)
+                .mapToObj(i -> Instance.of("shop", "i" + i, "h", 1).withMetadata(text))
+                .toList();
         NodeMetadata metadata = new NodeMetadata(1, new TreeMap<>(), instances);
         return new Rumor.Metadata(owner, 1, TestRecords.encode(metadata));
     }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.transport.encryption;
 
 import static io.gossipdiscovery.internal.swim.message.TransportKind.TCP;
 import static io.gossipdiscovery.internal.swim.message.TransportKind.UDP;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.Message;
@@ -10,17 +9,15 @@ import io.gossipdiscovery.internal.swim.message.PacketWriter;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two objects with the same inputs stand for a process and its copy, random generator included. */
 class CopiedProcessTest {
@@ -38,8 +35,7 @@ class CopiedProcessTest {
         "both clocks went on, 60000, 60000"
     })
     void aRestoredCopyUsesNoNonceOfTheOriginal(String name, long wallMillis, long monotonicMillis) {
-        assertThat(List.of(copy.send(UDP), copy.send(TCP)))
-                .containsExactly(original.send(UDP), original.send(TCP));
+        assertThat(List.of(copy.send(UDP), copy.send(TCP))).containsExactly(original.send(UDP), original.send(TCP));
 
         copy.pass(wallMillis, monotonicMillis);
 
@@ -48,7 +44,9 @@ class CopiedProcessTest {
             for (TransportKind transport : List.of(TCP, UDP)) {
                 for (Sender sender : List.of(original, copy)) {
                     ByteBuffer packet = sender.send(transport);
-                    assertThat(nonces.add(packet.slice(12, 12))).as("the nonce is new").isTrue();
+                    assertThat(nonces.add(packet.slice(12, 12)))
+                            .as("the nonce is new")
+                            .isTrue();
                     assertThat(receiver.decrypt(transport, packet)).isEqualTo(sender.packet);
                 }
             }
@@ -88,8 +86,7 @@ class CopiedProcessTest {
     private static final class Sender {
         private Instant now = Instant.parse("2030-01-01T00:00:00Z");
         private long nanos = 7;
-        private final PacketCipher cipher =
-                new PacketCipher("shop", KEYS, new Random(1), () -> now, () -> nanos);
+        private final PacketCipher cipher = new PacketCipher("shop", KEYS, new Random(1), () -> now, () -> nanos);
         private final ByteBuffer packet;
 
         Sender() {

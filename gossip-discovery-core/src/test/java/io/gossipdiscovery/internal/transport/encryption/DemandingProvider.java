@@ -9,7 +9,6 @@ import java.security.NoSuchAlgorithmException;
 import java.security.Provider;
 import java.security.SecureRandom;
 import java.security.spec.AlgorithmParameterSpec;
-
 import javax.crypto.BadPaddingException;
 import javax.crypto.Cipher;
 import javax.crypto.CipherSpi;
@@ -26,17 +25,16 @@ final class DemandingProvider extends Provider {
 
     DemandingProvider() {
         super("Demanding", "1", "AES-GCM for tests");
-        putService(
-                new Service(this, "Cipher", GCM, Gcm.class.getName(), null, null) {
-                    @Override
-                    public Object newInstance(Object parameter) throws NoSuchAlgorithmException {
-                        try {
-                            return new Gcm(Cipher.getInstance(GCM, "SunJCE"));
-                        } catch (GeneralSecurityException e) {
-                            throw new NoSuchAlgorithmException(e);
-                        }
-                    }
-                });
+        putService(new Service(this, "Cipher", GCM, Gcm.class.getName(), null, null) {
+            @Override
+            public Object newInstance(Object parameter) throws NoSuchAlgorithmException {
+                try {
+                    return new Gcm(Cipher.getInstance(GCM, "SunJCE"));
+                } catch (GeneralSecurityException e) {
+                    throw new NoSuchAlgorithmException(e);
+                }
+            }
+        });
     }
 
     private final class Gcm extends CipherSpi {
@@ -72,8 +70,7 @@ final class DemandingProvider extends Provider {
         }
 
         @Override
-        protected void engineInit(
-                int mode, Key key, AlgorithmParameterSpec spec, SecureRandom random)
+        protected void engineInit(int mode, Key key, AlgorithmParameterSpec spec, SecureRandom random)
                 throws InvalidKeyException, InvalidAlgorithmParameterException {
             if (isBroken) {
                 throw new InvalidKeyException("The token is full");
@@ -87,8 +84,7 @@ final class DemandingProvider extends Provider {
         }
 
         @Override
-        protected void engineInit(
-                int mode, Key key, AlgorithmParameters spec, SecureRandom random) {
+        protected void engineInit(int mode, Key key, AlgorithmParameters spec, SecureRandom random) {
             throw new UnsupportedOperationException();
         }
 

@@ -3,7 +3,9 @@ package io.gossipdiscovery.internal.transport.encryption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Address;
-
+import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,17 +13,12 @@ import org.slf4j.event.EventRecordingLogger;
 import org.slf4j.event.SubstituteLoggingEvent;
 import org.slf4j.helpers.SubstituteLogger;
 
-import java.time.Duration;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-
 class KeyWarningsTest {
     private static final Address OTHER = Address.parse("10.0.0.8:7946");
 
     private final Queue<SubstituteLoggingEvent> lines = new ConcurrentLinkedQueue<>();
     private final KeyWarnings warnings =
-            new KeyWarnings(
-                    new EventRecordingLogger(new SubstituteLogger("test", lines, false), lines));
+            new KeyWarnings(new EventRecordingLogger(new SubstituteLogger("test", lines, false), lines));
 
     @ParameterizedTest
     @CsvSource({

@@ -2,10 +2,9 @@ package io.gossipdiscovery.internal.transport.encryption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 class LaneHeadersTest {
 
@@ -43,8 +42,7 @@ class LaneHeadersTest {
                     .isEmpty();
             for (char other = 0; other < 300; other++) {
                 String changed = header.substring(0, i) + other + header.substring(i + 1);
-                assertThat(laneHeaders.verify(changed).isPresent())
-                        .isEqualTo(changed.equals(header));
+                assertThat(laneHeaders.verify(changed).isPresent()).isEqualTo(changed.equals(header));
             }
         }
         assertThat(laneHeaders.verify(header.replace("+stock", ""))).isEmpty();
@@ -59,8 +57,7 @@ class LaneHeadersTest {
             assertThat(laneHeaders(false).verify(unsigned)).isEmpty();
             assertThat(laneHeaders(true, "plain", OLD).verify(unsigned)).isEmpty();
         }
-        for (String malformed :
-                List.of("", "PR 42", "pr-42:a,b", "pr-42:a+", laneHeader.header())) {
+        for (String malformed : List.of("", "PR 42", "pr-42:a,b", "pr-42:a+", laneHeader.header())) {
             assertThat(laneHeaders(true).verify(malformed)).isEmpty();
         }
         assertThat(laneHeaders(false).create("pr-42", SERVICES)).isEmpty();
@@ -72,8 +69,7 @@ class LaneHeadersTest {
 
         assertThat(new LaneHeaders(readOnly, true).create("pr-42", SERVICES)).isEmpty();
         assertThat(readOnly.first().signLaneHeader("pr-42:orders"))
-                .isNotEqualTo(
-                        laneHeaders(false, OLD).keys().first().signLaneHeader("pr-42:orders"));
+                .isNotEqualTo(laneHeaders(false, OLD).keys().first().signLaneHeader("pr-42:orders"));
     }
 
     private static LaneHeaders laneHeaders(boolean isLoopback, String... keys) {

@@ -11,11 +11,6 @@ import io.gossipdiscovery.internal.swim.message.PacketWriter;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.Provider;
@@ -28,8 +23,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
-
 import javax.crypto.Cipher;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PacketCipherTest {
     private static final String OLD = "A".repeat(43) + "=";
@@ -97,7 +94,8 @@ class PacketCipherTest {
             packets.add(sender.encrypt(TransportKind.UDP, packet));
         }
         Collections.shuffle(packets, random);
-        packets.forEach(it -> assertThat(receiver.decrypt(TransportKind.UDP, it)).isNotNull());
+        packets.forEach(
+                it -> assertThat(receiver.decrypt(TransportKind.UDP, it)).isNotNull());
         packets.forEach(it -> assertRejected(DropReason.REPEATED, receiver, it));
     }
 
@@ -128,15 +126,14 @@ class PacketCipherTest {
     /** Each node may be one step ahead of another one while the key changes. */
     @Test
     void neighbouringStepsOfAKeyChangeUnderstandEachOther() {
-        List<List<String>> steps =
-                List.of(
-                        List.of("plain"),
-                        List.of("plain", OLD),
-                        List.of(OLD, "plain"),
-                        List.of(OLD),
-                        List.of(OLD, NEW),
-                        List.of(NEW, OLD),
-                        List.of(NEW));
+        List<List<String>> steps = List.of(
+                List.of("plain"),
+                List.of("plain", OLD),
+                List.of(OLD, "plain"),
+                List.of(OLD),
+                List.of(OLD, NEW),
+                List.of(NEW, OLD),
+                List.of(NEW));
         for (int i = 0; i + 1 < steps.size(); i++) {
             PacketCipher before = cipher("shop", steps.get(i).toArray(String[]::new));
             PacketCipher after = cipher("shop", steps.get(i + 1).toArray(String[]::new));
@@ -210,11 +207,10 @@ class PacketCipherTest {
     @Test
     void aNewKeyNeedsAnotherMark() {
         int id = EncryptionKey.parse(OLD, "shop").id();
-        String same =
-                Stream.generate(EncryptionKey::generate)
-                        .filter(key -> EncryptionKey.parse(key, "shop").id() == id)
-                        .findFirst()
-                        .orElseThrow();
+        String same = Stream.generate(EncryptionKey::generate)
+                .filter(key -> EncryptionKey.parse(key, "shop").id() == id)
+                .findFirst()
+                .orElseThrow();
         assertThatThrownBy(() -> KeyRing.parse(List.of(OLD, same), "shop"))
                 .hasMessageContaining("Replace the new key")
                 .hasMessageEndingWith("openssl rand -base64 32");
@@ -259,11 +255,10 @@ class PacketCipherTest {
     /** The expected key comes from another implementation of RFC 5869. */
     @Test
     void theKeyOfASessionIsDerivedWithHkdf() throws GeneralSecurityException {
-        byte[] key =
-                new SessionKeys()
-                        .get(EncryptionKey.parse(OLD, "shop"), new UUID(1, 2), null)
-                        .aes()
-                        .getEncoded();
+        byte[] key = new SessionKeys()
+                .get(EncryptionKey.parse(OLD, "shop"), new UUID(1, 2), null)
+                .aes()
+                .getEncoded();
 
         assertThat(HexFormat.of().formatHex(key))
                 .isEqualTo("ae4d8ae56f8d27d3fca1e9e82eb94a7c7b7cc427fb164a93d79a3abab693f69c");

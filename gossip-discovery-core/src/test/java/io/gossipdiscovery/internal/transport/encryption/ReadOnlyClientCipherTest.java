@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.transport.encryption;
 
 import static io.gossipdiscovery.internal.swim.message.TransportKind.TCP;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -13,11 +12,6 @@ import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
-
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -29,6 +23,9 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ReadOnlyClientCipherTest {
     private static final String KEY = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
@@ -59,12 +56,10 @@ class ReadOnlyClientCipherTest {
         node.setKeys(ring(KEY, "plain"));
         assertThat(answer(packet())).isNull();
         assertThat(answer(cipher(3, KEY).encrypt(TCP, packet()))).isNull();
-        assertThat(answer(cipher(4, READ_ONLY.substring(5)).encrypt(TCP, packet()))).isNull();
+        assertThat(answer(cipher(4, READ_ONLY.substring(5)).encrypt(TCP, packet())))
+                .isNull();
         PacketCipher otherCluster =
-                new PacketCipher(
-                        "other",
-                        KeyRing.parse(List.of(READ_ONLY), "other"),
-                        new SplittableRandom(5));
+                new PacketCipher("other", KeyRing.parse(List.of(READ_ONLY), "other"), new SplittableRandom(5));
         assertThat(answer(otherCluster.encrypt(TCP, packet()))).isNull();
     }
 
@@ -120,16 +115,14 @@ class ReadOnlyClientCipherTest {
         assertRejected(DropReason.CAPACITY, () -> answer(reader.encrypt(TCP, packet())));
 
         now += 1_000_000_000L;
-        cipher.answer(
-                reader.encrypt(TCP, packet()), now, it -> List.of(ByteBuffer.allocate(4 << 20)));
+        cipher.answer(reader.encrypt(TCP, packet()), now, it -> List.of(ByteBuffer.allocate(4 << 20)));
         assertRejected(DropReason.CAPACITY, () -> answer(reader.encrypt(TCP, packet())));
     }
 
     @Test
     void aNodeDoesNotTakeAReadOnlyKeyFromItsFile(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("keys"), KEY + "\n" + READ_ONLY);
-        KeySource source =
-                new KeySource(NodeConfig.lan().security(it -> it.withKeyFile(file.toString())));
+        KeySource source = new KeySource(NodeConfig.lan().security(it -> it.withKeyFile(file.toString())));
         KeyRing before = node.keys();
 
         source.update(node);
@@ -180,7 +173,6 @@ class ReadOnlyClientCipherTest {
 
     /** Ciphers with the same seed use the same nonces. */
     private static PacketCipher cipher(long seed, String... keys) {
-        return new PacketCipher(
-                "shop", ring(keys), new SplittableRandom(seed), () -> Instant.EPOCH, () -> 0);
+        return new PacketCipher("shop", ring(keys), new SplittableRandom(seed), () -> Instant.EPOCH, () -> 0);
     }
 }

@@ -5,32 +5,29 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.model.Address;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.List;
-
 class FileSeedTest {
     private static final Address EIGHT = Address.parse("127.0.0.8:7946");
     private static final Address NINE = Address.parse("127.0.0.9:7946");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void eachLineIsASeedAndTheRestIsComment() throws IOException {
-        SeedSource seed =
-                seeds(write("# ours\n\n 127.0.0.8:7946 # the first\n[::1]:7946\r\nlocalhost:7\n"));
+        SeedSource seed = seeds(write("# ours\n\n 127.0.0.8:7946 # the first\n[::1]:7946\r\nlocalhost:7\n"));
 
-        assertThat(seed.resolve())
-                .contains(EIGHT, Address.parse("[::1]:7946"), Address.parse("127.0.0.1:7"));
+        assertThat(seed.resolve()).contains(EIGHT, Address.parse("[::1]:7946"), Address.parse("127.0.0.1:7"));
     }
 
     @Test

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.model.Address;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class SeedsTest {
     /** Longer than a label of a host name may be, so no name server is asked. */
@@ -36,22 +34,19 @@ class SeedsTest {
     @Test
     void aSourceThatFailsKeepsItsLastAnswerAndTheReason() {
         List<Address> answer = new ArrayList<>(List.of(EIGHT));
-        SeedSource changing =
-                () -> {
-                    if (answer.isEmpty()) {
-                        throw new IllegalStateException("on purpose: no answer");
-                    }
-                    return answer;
-                };
+        SeedSource changing = () -> {
+            if (answer.isEmpty()) {
+                throw new IllegalStateException("on purpose: no answer");
+            }
+            return answer;
+        };
         Seeds seeds = new Seeds(List.of(changing, Seeds.parse("127.0.0.9:1")));
         assertThat(seeds.resolve()).containsExactly(EIGHT, NINE);
 
         answer.clear();
 
         assertThat(seeds.resolve()).containsExactly(EIGHT, NINE);
-        assertThat(seeds.answers())
-                .extracting(SeedLookup::failure)
-                .containsExactly("on purpose: no answer", "");
+        assertThat(seeds.answers()).extracting(SeedLookup::failure).containsExactly("on purpose: no answer", "");
         assertThat(seeds.answers().get(1).source()).isEqualTo("127.0.0.9:1");
     }
 
@@ -61,7 +56,8 @@ class SeedsTest {
 
         assertThat(host.missing(any -> false)).hasSize(10).contains(Address.of("10.0.0.8", 7955));
         assertThat(host.missing(it -> it.port() == 7947)).isEmpty();
-        assertThat(Seeds.lookUp("10.0.0.8:7946").missing(it -> it.port() == 7947)).hasSize(1);
+        assertThat(Seeds.lookUp("10.0.0.8:7946").missing(it -> it.port() == 7947))
+                .hasSize(1);
     }
 
     @Test

@@ -7,14 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.transport.seeds.NameServer.Srv;
 import io.gossipdiscovery.model.Address;
-
+import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.io.IOException;
-import java.util.List;
 
 class SrvSeedTest {
     private final NameServer server = new NameServer();
@@ -32,8 +30,7 @@ class SrvSeedTest {
         server.answers(new Srv(7946, "127.0.0.8"), new Srv(7950, "127.0.0.9"));
 
         assertThat(seed.resolve())
-                .containsExactlyInAnyOrder(
-                        Address.parse("127.0.0.8:7946"), Address.parse("127.0.0.9:7950"));
+                .containsExactlyInAnyOrder(Address.parse("127.0.0.8:7946"), Address.parse("127.0.0.9:7950"));
     }
 
     @Test

@@ -24,9 +24,6 @@ import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Tries;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,6 +37,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes the members, instances and sites that a node knows at one moment. The states of the
@@ -60,8 +58,7 @@ final class ClusterDescriber {
     private final Map<NodeId, Member> membersById = new HashMap<>();
 
     /** The instances that stopped in the last hour, keyed by service name, oldest first. */
-    private final Map<String, List<TerminatedInstance>> terminated =
-            new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, List<TerminatedInstance>> terminated = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
     ClusterDescriber(
             RunningNode running,
@@ -76,7 +73,9 @@ final class ClusterDescriber {
         // An instance is recorded as stopped before it leaves the catalog. In this order, one that
         // stops right now is therefore in at least one of the two.
         for (TerminatedInstance it : running.diagnostics().terminatedInstances()) {
-            terminated.computeIfAbsent(it.instance().service(), name -> new ArrayList<>()).add(it);
+            terminated
+                    .computeIfAbsent(it.instance().service(), name -> new ArrayList<>())
+                    .add(it);
         }
     }
 
@@ -93,8 +92,8 @@ final class ClusterDescriber {
         int hash = terminated.values().stream().mapToInt(List::size).sum();
         for (Tries it : decisions.tries().values()) {
             List<TerminatedInstance> ends = terminated(it.service());
-            boolean isAfterEnd =
-                    ends.isEmpty() || it.last().isAfter(ends.get(ends.size() - 1).at());
+            boolean isAfterEnd = ends.isEmpty()
+                    || it.last().isAfter(ends.get(ends.size() - 1).at());
             hash += Objects.hash(it.service(), it.found(), it.first(), isAfterEnd);
         }
         for (Decision it : decisions.all()) {
@@ -113,36 +112,29 @@ final class ClusterDescriber {
         decisions
                 .catalog
                 .lanes()
-                .forEach(
-                        (lane, services) ->
-                                services.forEach(
-                                        (service, entries) -> {
-                                            decisions.includeLane(entries);
-                                            all.add(
-                                                    new LaneDescriptor(
-                                                            service,
-                                                            lane,
-                                                            describe(service, entries)));
-                                        }));
+                .forEach((lane, services) -> services.forEach((service, entries) -> {
+                    decisions.includeLane(entries);
+                    all.add(new LaneDescriptor(service, lane, describe(service, entries)));
+                }));
         return all;
     }
 
-    @Nullable SitesDescriptor sites() {
+    @Nullable
+    SitesDescriptor sites() {
         return SitesDescriptor.of(decisions.catalog, members, decisions::selection);
     }
 
     /**
      * Describes the failed connections to the first ejected instance of a member, if it has one.
      */
-    @Nullable CallDescriptor calls(Member member) {
+    @Nullable
+    CallDescriptor calls(Member member) {
         return member.instances().stream()
                 .flatMap(it -> decisions.about(member.id(), it).map(Decision::ejection).stream())
-                .map(
-                        it ->
-                                new CallDescriptor(
-                                        it.failures(),
-                                        decisions.instant(it.lastNanos()),
-                                        it.failure().name()))
+                .map(it -> new CallDescriptor(
+                        it.failures(),
+                        decisions.instant(it.lastNanos()),
+                        it.failure().name()))
                 .findFirst()
                 .orElse(null);
     }
@@ -151,10 +143,8 @@ final class ClusterDescriber {
         Set<NodeId> omitted = olderDepartures();
         return members.stream()
                 .filter(it -> !omitted.contains(it.id()))
-                .map(
-                        it ->
-                                MemberDescriptor.of(
-                                        it, running.diagnostics().explain(it.id().address())))
+                .map(it -> MemberDescriptor.of(
+                        it, running.diagnostics().explain(it.id().address())))
                 .toList();
     }
 
@@ -175,8 +165,7 @@ final class ClusterDescriber {
 
     /** Returns the instances by service. Their order is the same on all nodes. */
     Map<String, List<InstanceDescriptor>> services() {
-        Map<String, List<InstanceDescriptor>> services =
-                new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        Map<String, List<InstanceDescriptor>> services = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         Function<String, List<InstanceDescriptor>> listOf =
                 service -> services.computeIfAbsent(service, name -> new ArrayList<>());
         Catalog catalog = decisions.catalog;
@@ -188,16 +177,14 @@ final class ClusterDescriber {
                 }
             }
         }
-        terminated.forEach(
-                (service, all) ->
-                        listOf.apply(service)
-                                .addAll(
-                                        TerminatedInstance.dead(all, catalog.all(service)).stream()
-                                                .map(InstanceDescriptor::of)
-                                                .toList()));
+        terminated.forEach((service, all) -> listOf.apply(service)
+                .addAll(TerminatedInstance.dead(all, catalog.all(service)).stream()
+                        .map(InstanceDescriptor::of)
+                        .toList()));
         // A service without instances is listed if this application calls it, or if it fails over.
         Stream.concat(
-                        decisions.tries().keySet().stream().filter(it -> catalog.all(it).isEmpty()),
+                        decisions.tries().keySet().stream()
+                                .filter(it -> catalog.all(it).isEmpty()),
                         catalog.services().stream()
                                 .filter(it -> decisions.selection(it).failover().isPresent()))
                 .forEach(service -> services.putIfAbsent(service, List.of()));

@@ -18,13 +18,11 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.TerminationDescriptor;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.boot.actuate.endpoint.OperationResponseBody;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
  * Response of {@code /actuator/gossip}: the cluster as this node sees it. A client can send the
@@ -282,10 +280,9 @@ public record ClusterDescriptor(
             Member member = event.member();
             Instance first = member == null ? null : member.firstInstance().orElse(null);
             HistoryEntry.Kind kind = event.kind();
-            boolean hasReason =
-                    kind == HistoryEntry.Kind.EJECTED
-                            || kind == HistoryEntry.Kind.OUTLIER
-                            || kind == HistoryEntry.Kind.CALLS_FAILED;
+            boolean hasReason = kind == HistoryEntry.Kind.EJECTED
+                    || kind == HistoryEntry.Kind.OUTLIER
+                    || kind == HistoryEntry.Kind.CALLS_FAILED;
             return new EventDescriptor(
                     event.at(),
                     kind,

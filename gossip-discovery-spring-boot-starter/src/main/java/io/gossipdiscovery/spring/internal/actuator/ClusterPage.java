@@ -1,11 +1,6 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.internal.common.Hashes;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.aot.hint.RuntimeHints;
-import org.springframework.aot.hint.RuntimeHintsRegistrar;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -16,6 +11,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
 /**
  * HTML page served at {@code /actuator/gossip}. Scripts and styles are inlined, so the endpoint
@@ -39,13 +37,10 @@ final class ClusterPage {
 
     static String html(UnaryOperator<String> files) {
         // A browser converts line endings to LF before it checks the hashes.
-        String html =
-                FILE.matcher(files.apply("page.html"))
-                        .replaceAll(it -> Matcher.quoteReplacement(content(it.group(1), files)))
-                        .replace("\r\n", "\n");
-        return html.replace(
-                HASHES,
-                "script-src " + hashes("script", html) + "; style-src " + hashes("style", html));
+        String html = FILE.matcher(files.apply("page.html"))
+                .replaceAll(it -> Matcher.quoteReplacement(content(it.group(1), files)))
+                .replace("\r\n", "\n");
+        return html.replace(HASHES, "script-src " + hashes("script", html) + "; style-src " + hashes("style", html));
     }
 
     private static String content(String file, UnaryOperator<String> files) {

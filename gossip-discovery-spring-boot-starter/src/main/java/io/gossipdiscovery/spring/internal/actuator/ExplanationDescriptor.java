@@ -1,21 +1,18 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-
 import io.gossipdiscovery.internal.report.history.Explanation;
 import io.gossipdiscovery.internal.report.history.TerminatedInstance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.TerminationDescriptor;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.boot.actuate.endpoint.OperationResponseBody;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
  * Response of {@code /actuator/gossip/members/{member}}: why this node considers a member alive,
@@ -59,13 +56,7 @@ public record ExplanationDescriptor(
             @JsonUnwrapped Explanation.@Nullable Report report) {
         static StepDescriptor of(Explanation.Step step, boolean isEarlier) {
             return new StepDescriptor(
-                    step.at(),
-                    step.kind(),
-                    step.text(),
-                    step.localHealth(),
-                    isEarlier,
-                    step.probe(),
-                    step.report());
+                    step.at(), step.kind(), step.text(), step.localHealth(), isEarlier, step.probe(), step.report());
         }
     }
 
@@ -108,12 +99,11 @@ public record ExplanationDescriptor(
                 break;
             }
         }
-        MemberStatus status =
-                switch (ended.cause()) {
-                    case DIED, REPLACED -> MemberStatus.DEAD;
-                    case LEFT -> MemberStatus.LEFT;
-                    default -> null;
-                };
+        MemberStatus status = switch (ended.cause()) {
+            case DIED, REPLACED -> MemberStatus.DEAD;
+            case LEFT -> MemberStatus.LEFT;
+            default -> null;
+        };
         return new ExplanationDescriptor(
                 ended.instance().name(),
                 ended.node().address().toString(),

@@ -15,18 +15,16 @@ import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
-import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
-import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
-import org.springframework.boot.actuate.endpoint.annotation.Selector;
-
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Selector;
 
 /**
  * The {@code gossip} actuator endpoint: the cluster as this node sees it. An operation that returns
@@ -77,13 +75,7 @@ public final class GossipEndpoint {
     public @Nullable ClusterDescriptor report(
             @Nullable String version, @Nullable Boolean settings, @Nullable Boolean calls) {
         return node.runningNode()
-                .map(
-                        running ->
-                                report(
-                                        running,
-                                        version,
-                                        Boolean.TRUE.equals(settings),
-                                        Boolean.TRUE.equals(calls)))
+                .map(running -> report(running, version, Boolean.TRUE.equals(settings), Boolean.TRUE.equals(calls)))
                 .orElse(null);
     }
 
@@ -112,18 +104,15 @@ public final class GossipEndpoint {
         return switch (kind) {
             case "services" -> explainService(describer(running), name).orElse(null);
             case "members" ->
-                    explainMember(running, name)
-                            .or(() -> explainTerminated(running, name))
-                            .orElse(null);
+                explainMember(running, name)
+                        .or(() -> explainTerminated(running, name))
+                        .orElse(null);
             default -> null;
         };
     }
 
     private ClusterDescriptor report(
-            RunningNode running,
-            @Nullable String lastVersion,
-            boolean comparesSettings,
-            boolean asksForCalls) {
+            RunningNode running, @Nullable String lastVersion, boolean comparesSettings, boolean asksForCalls) {
         Diagnosis found = asksForCalls ? running.diagnostics().diagnose() : null;
         List<Problem> diagnosis = found == null ? null : found.problems();
         CallGraph graph = found == null ? null : found.callGraph();
@@ -131,10 +120,9 @@ public final class GossipEndpoint {
                 comparesSettings ? running.diagnostics().compareSettings().orElse(null) : null;
         // Read the change counter before the data. In the opposite order, a client could get old
         // data with a new version, and would then be told that nothing has changed.
-        String changes =
-                Long.toString(running.self().generation(), Character.MAX_RADIX)
-                        + "-"
-                        + running.diagnostics().changes();
+        String changes = Long.toString(running.self().generation(), Character.MAX_RADIX)
+                + "-"
+                + running.diagnostics().changes();
         ClusterDescriber describer = describer(running);
         String version = changes + "-" + describer.version();
         Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
@@ -144,8 +132,8 @@ public final class GossipEndpoint {
         List<FiguresDescriptor> calls = describer.figures();
         if (version.equals(lastVersion)) {
             return new ClusterDescriptor(
-                    now, version, cluster, self, problems, null, null, null, null, null, null, null,
-                    calls, settings, diagnosis, graph);
+                    now, version, cluster, self, problems, null, null, null, null, null, null, null, calls, settings,
+                    diagnosis, graph);
         }
 
         Map<String, List<InstanceDescriptor>> services = describer.services();
@@ -169,52 +157,43 @@ public final class GossipEndpoint {
     }
 
     private static Optional<Address> address(RunningNode running, String text) {
-        Optional<Address> owner =
-                running.members().stream()
-                        .filter(member -> isNamed(member, text))
-                        .max(Comparator.comparing(member -> member.status().isLive()))
-                        .map(member -> member.id().address());
-        return owner.or(
-                () -> {
-                    try {
-                        return Optional.of(Address.parse(text));
-                    } catch (IllegalArgumentException e) {
-                        return Optional.empty();
-                    }
-                });
+        Optional<Address> owner = running.members().stream()
+                .filter(member -> isNamed(member, text))
+                .max(Comparator.comparing(member -> member.status().isLive()))
+                .map(member -> member.id().address());
+        return owner.or(() -> {
+            try {
+                return Optional.of(Address.parse(text));
+            } catch (IllegalArgumentException e) {
+                return Optional.empty();
+            }
+        });
     }
 
     private static boolean isNamed(Member member, String text) {
         return member.name().equals(text)
-                || member.instances().stream().anyMatch(instance -> instance.id().equals(text));
+                || member.instances().stream()
+                        .anyMatch(instance -> instance.id().equals(text));
     }
 
     private Optional<ExplanationDescriptor> explainMember(RunningNode running, String name) {
         return address(running, name)
                 .map(running.diagnostics()::explain)
                 .filter(found -> found.member().isPresent() || !found.steps().isEmpty())
-                .map(
-                        found ->
-                                ExplanationDescriptor.of(
-                                        found,
-                                        found.member()
-                                                .map(describer(running)::calls)
-                                                .orElse(null)));
+                .map(found -> ExplanationDescriptor.of(
+                        found, found.member().map(describer(running)::calls).orElse(null)));
     }
 
-    private static Optional<ExplanationDescriptor> explainTerminated(
-            RunningNode running, String name) {
+    private static Optional<ExplanationDescriptor> explainTerminated(RunningNode running, String name) {
         return running.diagnostics().terminatedInstances().stream()
-                .filter(it -> it.instance().id().equals(name) || it.instance().name().equals(name))
+                .filter(it ->
+                        it.instance().id().equals(name) || it.instance().name().equals(name))
                 .reduce((earlier, later) -> later)
-                .map(
-                        it ->
-                                ExplanationDescriptor.of(
-                                        it, running.diagnostics().explain(it.node().address())));
+                .map(it -> ExplanationDescriptor.of(
+                        it, running.diagnostics().explain(it.node().address())));
     }
 
-    private static Optional<ServiceDescriptor> explainService(
-            ClusterDescriber cluster, String name) {
+    private static Optional<ServiceDescriptor> explainService(ClusterDescriber cluster, String name) {
         return new ServiceDescriber(cluster, cluster.servicesWith(name)).service(name);
     }
 

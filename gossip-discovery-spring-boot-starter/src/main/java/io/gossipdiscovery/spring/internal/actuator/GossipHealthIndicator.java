@@ -12,16 +12,14 @@ import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.actuator.SelfDescriptor.Encryption;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
-
-import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.boot.health.contributor.Status;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
 
 /**
  * Reports the node's health. A node without peers is {@code UP}, because the first node of a
@@ -47,29 +45,27 @@ public final class GossipHealthIndicator implements HealthIndicator {
     public Health health() {
         return node.runningNode()
                 .map(this::health)
-                .orElseGet(() -> Health.down().withDetail("reason", "The node is stopped").build());
+                .orElseGet(() -> Health.down()
+                        .withDetail("reason", "The node is stopped")
+                        .build());
     }
 
     private Health health(RunningNode running) {
         List<Member> members = running.members();
         EncryptionStatus encryption = running.diagnostics().encryption();
-        Health.Builder health =
-                running.diagnostics()
-                        .failure()
-                        .map(reason -> Health.down().withDetail("reason", reason))
-                        .orElseGet(
-                                () ->
-                                        Health.status(
-                                                running.diagnostics().isIsolated()
-                                                        ? isolated
-                                                        : Status.UP));
+        Health.Builder health = running.diagnostics()
+                .failure()
+                .map(reason -> Health.down().withDetail("reason", reason))
+                .orElseGet(() -> Health.status(running.diagnostics().isIsolated() ? isolated : Status.UP));
         addSites(running.catalog(), health);
         join.reasonToWait().ifPresent(it -> health.withDetail("notReady", it));
         // Report cluster problems only as details. They must not turn the health status to DOWN,
         // because restarting this application would not fix them.
         return health.withDetail(
                         "problems",
-                        running.diagnostics().problems().stream().map(Problem::text).toList())
+                        running.diagnostics().problems().stream()
+                                .map(Problem::text)
+                                .toList())
                 .withDetail("self", running.self().toString())
                 .withDetail("cluster", node.cluster())
                 .withDetail("peers", peers(running, members))
@@ -84,7 +80,9 @@ public final class GossipHealthIndicator implements HealthIndicator {
                 .withDetail("keys", encryption.keys())
                 .withDetail(
                         "membersWithoutLastKey",
-                        encryption.membersWithoutLastKey().stream().map(Address::toString).toList())
+                        encryption.membersWithoutLastKey().stream()
+                                .map(Address::toString)
+                                .toList())
                 .build();
     }
 
@@ -94,8 +92,7 @@ public final class GossipHealthIndicator implements HealthIndicator {
         for (Site site : catalog.sites()) {
             states.put(site.name(), site.state().name().toLowerCase(Locale.ROOT));
         }
-        catalog.home()
-                .ifPresent(home -> health.withDetail("site", home).withDetail("sites", states));
+        catalog.home().ifPresent(home -> health.withDetail("site", home).withDetail("sites", states));
     }
 
     /** Returns the number of other live nodes. */

@@ -1,11 +1,9 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.util.Map;
 import org.springframework.boot.actuate.info.Info;
 import org.springframework.boot.actuate.info.InfoContributor;
-
-import java.util.Map;
 
 /** Adds the node id and cluster name to the {@code info} actuator endpoint. */
 public final class GossipInfoContributor implements InfoContributor {
@@ -18,14 +16,7 @@ public final class GossipInfoContributor implements InfoContributor {
     @Override
     public void contribute(Info.Builder builder) {
         node.running()
-                .ifPresent(
-                        running ->
-                                builder.withDetail(
-                                        "gossip",
-                                        Map.of(
-                                                "id",
-                                                running.self().toString(),
-                                                "cluster",
-                                                node.cluster())));
+                .ifPresent(running -> builder.withDetail(
+                        "gossip", Map.of("id", running.self().toString(), "cluster", node.cluster())));
     }
 }

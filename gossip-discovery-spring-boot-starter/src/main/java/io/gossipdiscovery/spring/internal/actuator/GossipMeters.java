@@ -21,12 +21,6 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
-import org.springframework.context.ApplicationListener;
-
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,6 +36,10 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
+import org.springframework.context.ApplicationListener;
 
 /**
  * Micrometer meters of the node, used by the dashboard in {@code docs/metrics}. {@link
@@ -118,16 +116,13 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
 
     private void update() {
         sites.forEach(it -> it.update(called));
-        node.runningNode()
-                .filter(it -> watched.getAndSet(it) != it)
-                .ifPresent(
-                        it -> {
-                            // A preview must not raise an alert about the shared services.
-                            if (!node.config().labels().containsKey(NodeMetadata.LANE)) {
-                                it.diagnostics().setBalancerListener(this::countCalls);
-                            }
-                            it.watch(catalog -> sites.forEach(meters -> meters.update(called)));
-                        });
+        node.runningNode().filter(it -> watched.getAndSet(it) != it).ifPresent(it -> {
+            // A preview must not raise an alert about the shared services.
+            if (!node.config().labels().containsKey(NodeMetadata.LANE)) {
+                it.diagnostics().setBalancerListener(this::countCalls);
+            }
+            it.watch(catalog -> sites.forEach(meters -> meters.update(called)));
+        });
     }
 
     /**
@@ -137,10 +132,9 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     private synchronized String tagOf(String name) {
         String service = name.toLowerCase(Locale.ROOT);
         if (!named.contains(service)) {
-            boolean isKnown =
-                    node.runningNode()
-                            .filter(it -> !it.catalog().all(service).isEmpty())
-                            .isPresent();
+            boolean isKnown = node.runningNode()
+                    .filter(it -> !it.catalog().all(service).isEmpty())
+                    .isPresent();
             if (!isKnown && unknownNames == MAX_UNKNOWN_NAMES) {
                 return OTHERS;
             }
@@ -152,7 +146,9 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
 
     private synchronized void countCalls(NamedBalancer of) {
         var counts = calls.computeIfAbsent(tagOf(of.service()), this::newCounts);
-        of.balancer().window().setCounter(it -> Objects.requireNonNull(counts.get(it)).increment());
+        of.balancer()
+                .window()
+                .setCounter(it -> Objects.requireNonNull(counts.get(it)).increment());
     }
 
     /**
@@ -173,8 +169,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
                     .tags(tags)
                     .tag(SERVICE, tag)
                     .tag("outcome", text(it.getKey()))
-                    .description(
-                            "Attempts to call a service, by outcome: success, redirect, client_error or error")
+                    .description("Attempts to call a service, by outcome: success, redirect, client_error or error")
                     .register(registry);
         }
     }
@@ -188,23 +183,19 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         };
     }
 
-    private void bindCalledService(
-            MeterRegistry registry, ServiceBalancer balancer, DiscoveryClient client) {
+    private void bindCalledService(MeterRegistry registry, ServiceBalancer balancer, DiscoveryClient client) {
         String service = tagOf(balancer.service());
-        List<ServiceBalancer> balancers =
-                spellings.computeIfAbsent(service, any -> new CopyOnWriteArrayList<>());
+        List<ServiceBalancer> balancers = spellings.computeIfAbsent(service, any -> new CopyOnWriteArrayList<>());
         balancers.add(balancer);
         if (called.putIfAbsent(service, balancer) != null) {
             return;
         }
         update();
         sum("gossip.ejections", service, balancers, it -> it.ejections)
-                .description(
-                        "Times that this application stopped calling an instance, because it could not connect")
+                .description("Times that this application stopped calling an instance, because it could not connect")
                 .register(registry);
         sum("gossip.retries", service, balancers, it -> it.retries)
-                .description(
-                        "Times that the load balancer chose an instance after a failed attempt")
+                .description("Times that the load balancer chose an instance after a failed attempt")
                 .register(registry);
         sum("gossip.fallback.calls", service, balancers, it -> it.fallbackCalls)
                 .description("Calls that this application sent to the fallback address")
@@ -212,9 +203,8 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         for (boolean isSlow : List.of(false, true)) {
             gauge("gossip.outlier.instances", running -> countOutliers(balancers, isSlow))
                     .tags(SERVICE, service, "reason", isSlow ? "slow" : "failing")
-                    .description(
-                            "Instances that answer this application worse than their siblings, beyond"
-                                    + " chance, by reason: failing or slow")
+                    .description("Instances that answer this application worse than their siblings, beyond"
+                            + " chance, by reason: failing or slow")
                     .register(registry);
         }
         Gauge.builder("gossip.callable.instances", client, it -> countCallable(balancer, it))
@@ -230,13 +220,11 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
                 Stream.of(ProblemKind.values()).filter(ProblemKind::isMonitored).toList()) {
             gauge(
                             "gossip.problems",
-                            running ->
-                                    running.diagnostics().problems().stream()
-                                            .filter(it -> it.kind() == kind)
-                                            .count())
+                            running -> running.diagnostics().problems().stream()
+                                    .filter(it -> it.kind() == kind)
+                                    .count())
                     .tag("kind", text(kind))
-                    .description(
-                            "Problems that this application reports now, by kind, such as calls_fail")
+                    .description("Problems that this application reports now, by kind, such as calls_fail")
                     .register(registry);
         }
     }
@@ -245,15 +233,13 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         for (MemberStatus status : MemberStatus.values()) {
             gauge("gossip.members", running -> count(running, status))
                     .tag("status", text(status))
-                    .description(
-                            "Members, including this node, by status: alive, suspect, dead or left")
+                    .description("Members, including this node, by status: alive, suspect, dead or left")
                     .register(registry);
         }
         for (InstanceStatus status : InstanceStatus.values()) {
             gauge("gossip.instances", running -> count(running.catalog(), status))
                     .tag("status", text(status))
-                    .description(
-                            "Instances of all services in this site by status, such as up, draining or down")
+                    .description("Instances of all services in this site by status, such as up, draining or down")
                     .register(registry);
         }
     }
@@ -261,8 +247,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     private void bindReachability(MeterRegistry registry) {
         gauge("gossip.isolated", running -> running.diagnostics().isIsolated() ? 1 : 0)
                 .description(
-                        "1 while no other node replies to this node. Always 0 in clusters of two or"
-                                + " three nodes")
+                        "1 while no other node replies to this node. Always 0 in clusters of two or" + " three nodes")
                 .register(registry);
         gauge("gossip.stalled", running -> running.diagnostics().failure().isPresent() ? 1 : 0)
                 .description("1 while this node has failed or makes no progress")
@@ -276,8 +261,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
                         "gossip.unreachable.instances",
                         running -> running.diagnostics().unreachableInstances().size())
                 .description(
-                        "Instances of this application to which callers could not connect in the"
-                                + " last 10 minutes")
+                        "Instances of this application to which callers could not connect in the" + " last 10 minutes")
                 .register(registry);
     }
 
@@ -295,8 +279,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
                     .register(registry);
         }
         counter("gossip.internal.errors", "failures")
-                .description(
-                        "Events that the node skipped because of an error in its code, or lack of memory")
+                .description("Events that the node skipped because of an error in its code, or lack of memory")
                 .register(registry);
     }
 
@@ -304,8 +287,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         for (Encryption status : Encryption.values()) {
             gauge("gossip.encryption", running -> Encryption.of(running) == status ? 1 : 0)
                     .tag("status", text(status))
-                    .description(
-                            "1 for the present status of encryption: on, off (loopback only) or unprotected")
+                    .description("1 for the present status of encryption: on, off (loopback only) or unprotected")
                     .register(registry);
         }
     }
@@ -356,24 +338,21 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         return counter(name, running -> running.diagnostics().counters().get(counter));
     }
 
-    private FunctionCounter.Builder<NodeLifecycle> counter(
-            String name, ToDoubleFunction<RunningNode> value) {
+    private FunctionCounter.Builder<NodeLifecycle> counter(String name, ToDoubleFunction<RunningNode> value) {
         return FunctionCounter.builder(name, node, valueIfRunning(value)).tags(tags);
     }
 
     private FunctionCounter.Builder<List<ServiceBalancer>> sum(
-            String name,
-            String service,
-            List<ServiceBalancer> parts,
-            Function<ServiceBalancer, LongAdder> count) {
+            String name, String service, List<ServiceBalancer> parts, Function<ServiceBalancer, LongAdder> count) {
         return FunctionCounter.builder(
-                        name, parts, all -> all.stream().map(count).mapToLong(LongAdder::sum).sum())
+                        name,
+                        parts,
+                        all -> all.stream().map(count).mapToLong(LongAdder::sum).sum())
                 .tags(tags)
                 .tag(SERVICE, service);
     }
 
-    private static ToDoubleFunction<NodeLifecycle> valueIfRunning(
-            ToDoubleFunction<RunningNode> value) {
+    private static ToDoubleFunction<NodeLifecycle> valueIfRunning(ToDoubleFunction<RunningNode> value) {
         return node -> node.runningNode().map(value::applyAsDouble).orElse(0.0);
     }
 
@@ -393,8 +372,12 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     private static long countOutliers(List<ServiceBalancer> balancers, boolean isSlow) {
         Set<Target> outliers = new HashSet<>();
         for (ServiceBalancer service : balancers) {
-            for (var it : service.balancer().snapshot(System.nanoTime()).statistics().entrySet()) {
-                if (it.getValue().outlier().filter(how -> how.isSlow() == isSlow).isPresent()) {
+            for (var it :
+                    service.balancer().snapshot(System.nanoTime()).statistics().entrySet()) {
+                if (it.getValue()
+                        .outlier()
+                        .filter(how -> how.isSlow() == isSlow)
+                        .isPresent()) {
                     outliers.add(it.getKey());
                 }
             }
@@ -403,7 +386,9 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     }
 
     private static long count(RunningNode running, MemberStatus status) {
-        return running.members().stream().filter(member -> member.status() == status).count();
+        return running.members().stream()
+                .filter(member -> member.status() == status)
+                .count();
     }
 
     private static long count(Catalog catalog, InstanceStatus status) {

@@ -6,7 +6,11 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.internal.registration.StatusCheck;
-
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.health.actuate.endpoint.CompositeHealthDescriptor;
@@ -14,12 +18,6 @@ import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroup;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.boot.health.contributor.Status;
-
-import java.time.Duration;
-import java.util.HashSet;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 
 /**
  * Stops other applications from calling this one while an actuator health group is unhealthy. By
@@ -60,10 +58,7 @@ public final class HealthGroupCheck extends StatusCheck {
             ObjectProvider<HealthEndpointGroups> groups,
             @Nullable String name,
             Duration interval) {
-        super(
-                registration,
-                "health group '" + Objects.requireNonNullElse(name, DEFAULT_GROUP) + "'",
-                interval);
+        super(registration, "health group '" + Objects.requireNonNullElse(name, DEFAULT_GROUP) + "'", interval);
         this.endpoint = endpoint;
         this.groups = groups;
         this.name = Objects.requireNonNullElse(name, DEFAULT_GROUP);
@@ -92,13 +87,11 @@ public final class HealthGroupCheck extends StatusCheck {
     protected Optional<InstanceStatus> check() {
         Set<Status> statuses = new HashSet<>();
         if (endpoint.getObject().healthForPath(name) instanceof CompositeHealthDescriptor health) {
-            Objects.requireNonNull(health.getComponents())
-                    .forEach(
-                            (component, result) -> {
-                                if (!component.equals(READINESS_STATE)) {
-                                    statuses.add(result.getStatus());
-                                }
-                            });
+            Objects.requireNonNull(health.getComponents()).forEach((component, result) -> {
+                if (!component.equals(READINESS_STATE)) {
+                    statuses.add(result.getStatus());
+                }
+            });
         }
         return statuses.isEmpty() ? Optional.empty() : Optional.of(asProbed(statuses));
     }
@@ -106,14 +99,9 @@ public final class HealthGroupCheck extends StatusCheck {
     @Override
     protected Optional<String> explain(InstanceStatus result) {
         String cause =
-                result == InstanceStatus.STARTING
-                        ? "takes more than 5 s"
-                        : "reports a failure or takes more than 5 s";
-        String text =
-                "its health group '%s' %s. Check the group's indicators, or set %s to another group.";
-        return result == InstanceStatus.UP
-                ? Optional.empty()
-                : Optional.of(text.formatted(name, cause, PROPERTY));
+                result == InstanceStatus.STARTING ? "takes more than 5 s" : "reports a failure or takes more than 5 s";
+        String text = "its health group '%s' %s. Check the group's indicators, or set %s to another group.";
+        return result == InstanceStatus.UP ? Optional.empty() : Optional.of(text.formatted(name, cause, PROPERTY));
     }
 
     /**

@@ -22,13 +22,11 @@ import java.util.stream.Collectors;
 final class JavaScriptBundler {
     private static final Pattern IMPORT =
             Pattern.compile("(?m)^import (\\{(?:\\s*\\w+,)*\\s*\\w*\\s*}) from '(\\.[^']+)';");
-    private static final Pattern EXPORT =
-            Pattern.compile("(?m)^export ((?:const|function|async function) (\\w+))");
+    private static final Pattern EXPORT = Pattern.compile("(?m)^export ((?:const|function|async function) (\\w+))");
     private static final Pattern ANY_IMPORT_OR_EXPORT = Pattern.compile("(?m)^(im|ex)port\\b.*");
 
     /** Matches a comment on lines of its own, which is stripped from the bundle. */
-    private static final Pattern COMMENT =
-            Pattern.compile("(?m)^ *(?:/\\*[^*]*+(?:\\*(?!/)[^*]*+)*+\\*/|//.*)\\R");
+    private static final Pattern COMMENT = Pattern.compile("(?m)^ *(?:/\\*[^*]*+(?:\\*(?!/)[^*]*+)*+\\*/|//.*)\\R");
 
     /** Indentation is stripped too, so no template literal may depend on it. */
     private static final Pattern INDENTATION = Pattern.compile("(?m)^ +");
@@ -66,21 +64,15 @@ final class JavaScriptBundler {
         String source = COMMENT.matcher(files.apply(module)).replaceAll("");
         String code = IMPORT.matcher(source).replaceAll(it -> addImport(module, it));
         String exports =
-                EXPORT.matcher(code)
-                        .results()
-                        .map(export -> export.group(2))
-                        .collect(Collectors.joining(", "));
+                EXPORT.matcher(code).results().map(export -> export.group(2)).collect(Collectors.joining(", "));
         code = EXPORT.matcher(code).replaceAll("$1");
         Matcher other = ANY_IMPORT_OR_EXPORT.matcher(code);
         if (other.find()) {
             throw new IllegalStateException(
-                    module
-                            + " has a form that JavaScriptBundler does not support: "
-                            + other.group());
+                    module + " has a form that JavaScriptBundler does not support: " + other.group());
         }
-        script.append(
-                "modules['%s'] = (() => {\n%s\nreturn { %s };\n})();\n"
-                        .formatted(module, INDENTATION.matcher(code).replaceAll(""), exports));
+        script.append("modules['%s'] = (() => {\n%s\nreturn { %s };\n})();\n"
+                .formatted(module, INDENTATION.matcher(code).replaceAll(""), exports));
         finished.add(module);
     }
 

@@ -2,7 +2,6 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -15,16 +14,13 @@ import org.springframework.boot.health.contributor.Health;
  * Extends Spring Boot's readiness indicator to report OUT_OF_SERVICE, with a reason, until the node
  * has joined the cluster. This applies even if the application declares itself ready earlier.
  */
-public final class JoinReadinessIndicator extends ReadinessStateHealthIndicator
-        implements SmartInitializingSingleton {
+public final class JoinReadinessIndicator extends ReadinessStateHealthIndicator implements SmartInitializingSingleton {
 
     private final StartupJoin join;
     private final ObjectProvider<HealthEndpointGroups> groups;
 
     public JoinReadinessIndicator(
-            ApplicationAvailability availability,
-            StartupJoin join,
-            ObjectProvider<HealthEndpointGroups> groups) {
+            ApplicationAvailability availability, StartupJoin join, ObjectProvider<HealthEndpointGroups> groups) {
         super(availability);
         this.groups = groups;
         this.join = join;
@@ -42,15 +38,14 @@ public final class JoinReadinessIndicator extends ReadinessStateHealthIndicator
     /** Fails the startup if the {@code readiness} health group does not include this indicator. */
     @Override
     public void afterSingletonsInstantiated() {
-        groups.ifAvailable(
-                all -> {
-                    HealthEndpointGroup readiness = all.get("readiness");
-                    if (readiness != null && !readiness.isMember("readinessState")) {
-                        throw new InvalidGossipPropertyException(
-                                "gossip.discovery.join.ready-seeds",
-                                "is set, but the health group 'readiness' lacks readinessState. So an instance that cannot join would become ready, and a rollout would remove the working ones",
-                                "Add readinessState to management.endpoint.health.group.readiness.include.");
-                    }
-                });
+        groups.ifAvailable(all -> {
+            HealthEndpointGroup readiness = all.get("readiness");
+            if (readiness != null && !readiness.isMember("readinessState")) {
+                throw new InvalidGossipPropertyException(
+                        "gossip.discovery.join.ready-seeds",
+                        "is set, but the health group 'readiness' lacks readinessState. So an instance that cannot join would become ready, and a rollout would remove the working ones",
+                        "Add readinessState to management.endpoint.health.group.readiness.include.");
+            }
+        });
     }
 }

@@ -17,9 +17,6 @@ import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Tries;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** What the router and the load balancers of this application have decided at one moment. */
 final class RoutingDecisions {
@@ -65,7 +63,8 @@ final class RoutingDecisions {
             @Nullable CallStatistics statistics) {
 
         InstanceState state() {
-            return Router.stateForCaller(entry.state(), ejection != null, outlier().isPresent());
+            return Router.stateForCaller(
+                    entry.state(), ejection != null, outlier().isPresent());
         }
 
         /** Returns since when the load balancer has avoided the instance, if that is its state. */
@@ -107,22 +106,18 @@ final class RoutingDecisions {
         Optional<Snapshot> calls =
                 routing.balancer(service).map(it -> it.balancer().snapshot(nowNanos));
         Set<Target> seen = new HashSet<>();
-        BiConsumer<CatalogEntry, @Nullable InstanceState> add =
-                (entry, reason) -> {
-                    Target target = Target.of(entry.instance());
-                    Ejection ejection = calls.map(it -> it.ejections().get(target)).orElse(null);
-                    CallStatistics statistics =
-                            calls.filter(any -> seen.add(target))
-                                    .map(it -> it.statistics().get(target))
-                                    .orElse(null);
-                    Key key = new Key(entry.node(), entry.instance().key());
-                    if (statistics == null && decisions.containsKey(key)) {
-                        statistics =
-                                decisions.get(key)
-                                        .statistics; // of an import, from the calls that fail over
-                    }
-                    decisions.put(key, new Decision(entry, reason, ejection, statistics));
-                };
+        BiConsumer<CatalogEntry, @Nullable InstanceState> add = (entry, reason) -> {
+            Target target = Target.of(entry.instance());
+            Ejection ejection = calls.map(it -> it.ejections().get(target)).orElse(null);
+            CallStatistics statistics = calls.filter(any -> seen.add(target))
+                    .map(it -> it.statistics().get(target))
+                    .orElse(null);
+            Key key = new Key(entry.node(), entry.instance().key());
+            if (statistics == null && decisions.containsKey(key)) {
+                statistics = decisions.get(key).statistics; // of an import, from the calls that fail over
+            }
+            decisions.put(key, new Decision(entry, reason, ejection, statistics));
+        };
         selection.entries().forEach(entry -> add.accept(entry, null));
         selection.leftOut().forEach(add);
         selection.remoteLeftOut().forEach(add);
@@ -144,10 +139,9 @@ final class RoutingDecisions {
         boolean isInOtherRegistry = tried != null && tried.found() == Found.IN_OTHER_REGISTRY;
         return selections.computeIfAbsent(
                 service,
-                name ->
-                        isInOtherRegistry
-                                ? withoutFailover.select(catalog, name)
-                                : routing.select(catalog, name, nowNanos));
+                name -> isInOtherRegistry
+                        ? withoutFailover.select(catalog, name)
+                        : routing.select(catalog, name, nowNanos));
     }
 
     /** Returns empty if the catalog does not have the instance. */
@@ -169,9 +163,7 @@ final class RoutingDecisions {
         List<FiguresDescriptor> all = new ArrayList<>();
         for (Decision it : decisions.values()) {
             if (it.statistics != null && filter.test(it.entry.instance())) {
-                all.add(
-                        FiguresDescriptor.of(
-                                name.apply(it.entry.instance()), it.entry, it.statistics));
+                all.add(FiguresDescriptor.of(name.apply(it.entry.instance()), it.entry, it.statistics));
             }
         }
         return all;

@@ -15,14 +15,12 @@ import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes the local node in the response of {@code /actuator/gossip}.
@@ -75,12 +73,10 @@ public record SelfDescriptor(
      * @param preset the name of the predefined failure detection settings that this node uses
      *     (LOCAL or LAN), or null if it uses custom settings
      */
-    public record Detection(
-            @Nullable String preset, long suspectAfterMillis, long removedAfterMillis) {
-        private static final Map<String, NodeConfig> PRESETS =
-                Map.of(
-                        "LOCAL", NodeConfig.local(),
-                        "LAN", NodeConfig.lan());
+    public record Detection(@Nullable String preset, long suspectAfterMillis, long removedAfterMillis) {
+        private static final Map<String, NodeConfig> PRESETS = Map.of(
+                "LOCAL", NodeConfig.local(),
+                "LAN", NodeConfig.lan());
 
         private static boolean detectsAlike(NodeConfig one, NodeConfig other) {
             return one.tuning().keySet().stream()
@@ -90,14 +86,12 @@ public record SelfDescriptor(
 
         static Detection of(NodeConfig config) {
             Duration suspect =
-                    config.get(PROBE_INTERVAL)
-                            .plusNanos(config.nanos(PROBE_TIMEOUT) * config.get(PROBE_ATTEMPTS));
-            String preset =
-                    PRESETS.entrySet().stream()
-                            .filter(it -> detectsAlike(it.getValue(), config))
-                            .map(Map.Entry::getKey)
-                            .findFirst()
-                            .orElse(null);
+                    config.get(PROBE_INTERVAL).plusNanos(config.nanos(PROBE_TIMEOUT) * config.get(PROBE_ATTEMPTS));
+            String preset = PRESETS.entrySet().stream()
+                    .filter(it -> detectsAlike(it.getValue(), config))
+                    .map(Map.Entry::getKey)
+                    .findFirst()
+                    .orElse(null);
             return new Detection(
                     preset,
                     suspect.toMillis(),
@@ -112,7 +106,8 @@ public record SelfDescriptor(
      * @param addresses addresses that the last successful lookup returned
      * @param failure why the last lookup failed, or null
      */
-    public record SeedDescriptor(String source, List<String> addresses, @Nullable String failure) {
+    public record SeedDescriptor(
+            String source, List<String> addresses, @Nullable String failure) {
         static SeedDescriptor of(SeedLookup seed) {
             return new SeedDescriptor(
                     seed.source(),
@@ -126,12 +121,7 @@ public record SelfDescriptor(
      * {@link Minute} describes the values.
      */
     public record Minutes(
-            long[] localHealth,
-            long[] roundTripMicros,
-            long[] probes,
-            long[] retried,
-            long[] failed,
-            long[] bytes) {
+            long[] localHealth, long[] roundTripMicros, long[] probes, long[] retried, long[] failed, long[] bytes) {
         static Minutes of(List<Minute> minutes) {
             return new Minutes(
                     values(minutes, Minute::localHealth),

@@ -10,7 +10,9 @@ import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
-
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.boot.actuate.endpoint.EndpointId;
@@ -21,10 +23,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
-
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Feeds Spring's observations of HTTP requests into the node's {@link ServedRequests}. It leaves
@@ -45,8 +43,7 @@ public abstract class ServedRequestHandler<C extends Observation.Context>
     private static final Logger log = BackgroundLog.getLogger(ServedRequestHandler.class);
 
     /** A client can send any word as the method, so only these are kept. */
-    private static final Set<String> METHODS =
-            Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS");
+    private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS");
 
     private final ApplicationContext application;
     private volatile @Nullable Setup setup;
@@ -54,8 +51,7 @@ public abstract class ServedRequestHandler<C extends Observation.Context>
     private record Setup(NodeLifecycle node, boolean isInLane, List<String> actuatorPaths) {}
 
     /** A running request. A stream has no latency, and therefore no {@code second}. */
-    private record Started(
-            ServedRequests requests, CallWindow.@Nullable Second second, long nanos) {}
+    private record Started(ServedRequests requests, CallWindow.@Nullable Second second, long nanos) {}
 
     ServedRequestHandler(ApplicationContext application) {
         this.application = application;
@@ -70,8 +66,7 @@ public abstract class ServedRequestHandler<C extends Observation.Context>
 
     abstract Failure failure(C context, int status);
 
-    static Failure failure(
-            String method, @Nullable String route, int status, @Nullable Throwable error) {
+    static Failure failure(String method, @Nullable String route, int status, @Nullable Throwable error) {
         return new Failure(
                 METHODS.contains(method) ? method : "",
                 route == null ? "" : route,
@@ -83,10 +78,9 @@ public abstract class ServedRequestHandler<C extends Observation.Context>
     public void onApplicationEvent(ApplicationReadyEvent event) {
         if (event.getApplicationContext() == application) {
             NodeLifecycle node = application.getBean(NodeLifecycle.class);
-            List<String> paths =
-                    application.getBeanProvider(PathMappedEndpoints.class).stream()
-                            .flatMap(ServedRequestHandler::pathsOf)
-                            .toList();
+            List<String> paths = application.getBeanProvider(PathMappedEndpoints.class).stream()
+                    .flatMap(ServedRequestHandler::pathsOf)
+                    .toList();
             setup = new Setup(node, node.config().labels().containsKey(NodeMetadata.LANE), paths);
         }
     }
@@ -95,9 +89,7 @@ public abstract class ServedRequestHandler<C extends Observation.Context>
         String base = endpoints.getBasePath();
         return Stream.concat(
                 base.length() > 1 ? Stream.of(base) : endpoints.getAllPaths().stream(),
-                endpoints
-                        .getAdditionalPaths(WebServerNamespace.SERVER, EndpointId.of("health"))
-                        .stream());
+                endpoints.getAdditionalPaths(WebServerNamespace.SERVER, EndpointId.of("health")).stream());
     }
 
     @Override
@@ -123,8 +115,7 @@ public abstract class ServedRequestHandler<C extends Observation.Context>
     private boolean isCounted(C context, Setup ready) {
         String path = path(context);
         for (String it : ready.actuatorPaths) {
-            if (path.startsWith(it)
-                    && (path.length() == it.length() || path.charAt(it.length()) == '/')) {
+            if (path.startsWith(it) && (path.length() == it.length() || path.charAt(it.length()) == '/')) {
                 return false;
             }
         }

@@ -11,15 +11,13 @@ import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.Termination
 import io.gossipdiscovery.spring.internal.actuator.SitesDescriptor.FailoverDescriptor;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Tries;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Describes whether this application can call a service, and if not, why. */
 final class ServiceDescriber {
@@ -45,12 +43,9 @@ final class ServiceDescriber {
     List<ServiceDescriptor> absent() {
         return services.keySet().stream()
                 .map(name -> describe(name, List.of()))
-                .filter(
-                        it ->
-                                it.state() == ServiceState.OTHER_REGISTRY
-                                        || it.state() == ServiceState.FALLBACK
-                                        || it.instances().stream()
-                                                .noneMatch(ServiceDescriber::runs))
+                .filter(it -> it.state() == ServiceState.OTHER_REGISTRY
+                        || it.state() == ServiceState.FALLBACK
+                        || it.instances().stream().noneMatch(ServiceDescriber::runs))
                 .toList();
     }
 
@@ -69,7 +64,8 @@ final class ServiceDescriber {
         Instant lastEnd = ends.isEmpty() ? null : ends.get(0).at();
         Tries tried = decisions.tries().get(name);
         ServiceState state = state(instances, lastEnd, tried);
-        FailoverDescriptor failover = FailoverDescriptor.of(decisions.selection(name)).orElse(null);
+        FailoverDescriptor failover =
+                FailoverDescriptor.of(decisions.selection(name)).orElse(null);
         if (failover != null && failover.here() == 0) {
             state = failover.lastResort() ? ServiceState.NO_REPLY : ServiceState.FAILED_OVER;
         } else if (state == ServiceState.NOT_CALLABLE
@@ -78,8 +74,7 @@ final class ServiceDescriber {
             // left.
             state = ServiceState.FALLBACK;
         }
-        Instant failingSince =
-                tried != null && tried.found() == Found.NOWHERE ? tried.first() : null;
+        Instant failingSince = tried != null && tried.found() == Found.NOWHERE ? tried.first() : null;
         return new ServiceDescriptor(
                 name,
                 state,
@@ -87,7 +82,10 @@ final class ServiceDescriber {
                 state == ServiceState.CALLABLE || failover != null ? null : failingSince,
                 instances,
                 decisions.figures(it -> isListedUnder(name, it), it -> name),
-                ends.stream().limit(MAX_TERMINATED).map(TerminationDescriptor::of).toList(),
+                ends.stream()
+                        .limit(MAX_TERMINATED)
+                        .map(TerminationDescriptor::of)
+                        .toList(),
                 state == ServiceState.UNKNOWN ? similarTo(name) : List.of(),
                 failover,
                 remote.isEmpty() ? null : cluster.describe(name, remote));
@@ -108,12 +106,10 @@ final class ServiceDescriber {
 
     private boolean existed(String service) {
         Tries tried = decisions.tries().get(service);
-        return !cluster.terminated(service).isEmpty()
-                || tried != null && tried.found() != Found.NOWHERE;
+        return !cluster.terminated(service).isEmpty() || tried != null && tried.found() != Found.NOWHERE;
     }
 
-    static ServiceState state(
-            List<InstanceDescriptor> instances, @Nullable Instant lastEnd, @Nullable Tries tried) {
+    static ServiceState state(List<InstanceDescriptor> instances, @Nullable Instant lastEnd, @Nullable Tries tried) {
         if (instances.stream().anyMatch(it -> !it.state().mayHaveStopped() && it.callable())) {
             return ServiceState.CALLABLE;
         }
@@ -131,9 +127,7 @@ final class ServiceDescriber {
         if (instances.stream().anyMatch(ServiceDescriber::runs)) {
             return ServiceState.NOT_CALLABLE;
         }
-        return instances.isEmpty() && lastEnd == null
-                ? ServiceState.UNKNOWN
-                : ServiceState.NO_INSTANCE;
+        return instances.isEmpty() && lastEnd == null ? ServiceState.UNKNOWN : ServiceState.NO_INSTANCE;
     }
 
     private static boolean runs(InstanceDescriptor instance) {

@@ -5,12 +5,10 @@ import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.SitesDescriptor.FailoverDescriptor;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.boot.actuate.endpoint.OperationResponseBody;
-
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
  * Response of {@code /actuator/gossip/services/{service}}: whether this application can call a

@@ -2,25 +2,20 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.internal.report.metrics.ServedRequests.Failure;
 import io.micrometer.observation.Observation;
-
 import jakarta.servlet.http.HttpServletRequest;
-
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.http.server.observation.ServerRequestObservationContext;
 import org.springframework.web.context.request.async.AsyncRequestTimeoutException;
 
-import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Stream;
-
 /** Counts the requests of Spring MVC and its gateway. */
-public final class ServletRequestHandler
-        extends ServedRequestHandler<ServerRequestObservationContext> {
+public final class ServletRequestHandler extends ServedRequestHandler<ServerRequestObservationContext> {
 
     /** The attribute in which Spring MVC keeps an exception that it has turned into a status. */
-    private static final String HANDLED_EXCEPTION =
-            "org.springframework.web.servlet.DispatcherServlet.EXCEPTION";
+    private static final String HANDLED_EXCEPTION = "org.springframework.web.servlet.DispatcherServlet.EXCEPTION";
 
     /**
      * The exceptions of Tomcat, Jetty and Spring for a client that has gone. Spring's own check
@@ -48,7 +43,8 @@ public final class ServletRequestHandler
     }
 
     @Override
-    @Nullable String header(ServerRequestObservationContext context, String name) {
+    @Nullable
+    String header(ServerRequestObservationContext context, String name) {
         return request(context).getHeader(name);
     }
 
@@ -68,14 +64,11 @@ public final class ServletRequestHandler
 
     @Override
     Failure failure(ServerRequestObservationContext context, int status) {
-        return failure(
-                request(context).getMethod(), context.getPathPattern(), status, error(context));
+        return failure(request(context).getMethod(), context.getPathPattern(), status, error(context));
     }
 
     private static @Nullable Throwable error(ServerRequestObservationContext context) {
-        return request(context).getAttribute(HANDLED_EXCEPTION) instanceof Throwable it
-                ? it
-                : context.getError();
+        return request(context).getAttribute(HANDLED_EXCEPTION) instanceof Throwable it ? it : context.getError();
     }
 
     private static HttpServletRequest request(ServerRequestObservationContext context) {

@@ -9,7 +9,6 @@ import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,10 +41,7 @@ public final class SiteMeters {
      */
     public synchronized void update(Map<String, ServiceBalancer> called) {
         Catalog catalog = node.catalog();
-        update(
-                bySite,
-                catalog.sites().stream().map(Site::name).collect(Collectors.toSet()),
-                this::registerSite);
+        update(bySite, catalog.sites().stream().map(Site::name).collect(Collectors.toSet()), this::registerSite);
         update(
                 byService,
                 called.keySet().stream()
@@ -54,16 +50,12 @@ public final class SiteMeters {
                 name -> registerService(name, Objects.requireNonNull(called.get(name))));
     }
 
-    private void update(
-            Map<String, List<Gauge>> gauges,
-            Set<String> names,
-            Function<String, List<Gauge>> register) {
-        gauges.forEach(
-                (name, list) -> {
-                    if (!names.contains(name)) {
-                        list.forEach(registry::remove);
-                    }
-                });
+    private void update(Map<String, List<Gauge>> gauges, Set<String> names, Function<String, List<Gauge>> register) {
+        gauges.forEach((name, list) -> {
+            if (!names.contains(name)) {
+                list.forEach(registry::remove);
+            }
+        });
         gauges.keySet().retainAll(names);
         names.forEach(name -> gauges.computeIfAbsent(name, register));
     }
@@ -71,33 +63,27 @@ public final class SiteMeters {
     private List<Gauge> registerSite(String name) {
         List<Gauge> gauges = new ArrayList<>();
         for (SiteLink.State state : SiteLink.State.values()) {
-            gauges.add(
-                    ofSite("gossip.site.state", name, site -> site.state() == state ? 1 : 0)
-                            .tag("state", state.name().toLowerCase(Locale.ROOT))
-                            .description(
-                                    "1 for the present state of another site: linked, connecting,"
-                                            + " disconnected or export_only")
-                            .register(registry));
+            gauges.add(ofSite("gossip.site.state", name, site -> site.state() == state ? 1 : 0)
+                    .tag("state", state.name().toLowerCase(Locale.ROOT))
+                    .description("1 for the present state of another site: linked, connecting,"
+                            + " disconnected or export_only")
+                    .register(registry));
         }
-        gauges.add(
-                ofSite("gossip.site.links", name, Site::workingLinks)
-                        .description("Link nodes of this site whose link to another site works")
-                        .register(registry));
-        gauges.add(
-                ofSite("gossip.site.imports", name, this::countImports)
-                        .description("Instances that this site imports from another site")
-                        .register(registry));
+        gauges.add(ofSite("gossip.site.links", name, Site::workingLinks)
+                .description("Link nodes of this site whose link to another site works")
+                .register(registry));
+        gauges.add(ofSite("gossip.site.imports", name, this::countImports)
+                .description("Instances that this site imports from another site")
+                .register(registry));
         return gauges;
     }
 
     private List<Gauge> registerService(String service, ServiceBalancer balancer) {
-        return List.of(
-                gauge("gossip.failover.share", catalog -> share(balancer, catalog))
-                        .tag("gossip.service", service)
-                        .description(
-                                "Part of this application's calls that go to other sites, from 0 to"
-                                        + " 1, for each called service that can fail over")
-                        .register(registry));
+        return List.of(gauge("gossip.failover.share", catalog -> share(balancer, catalog))
+                .tag("gossip.service", service)
+                .description("Part of this application's calls that go to other sites, from 0 to"
+                        + " 1, for each called service that can fail over")
+                .register(registry));
     }
 
     private static double share(ServiceBalancer balancer, Catalog catalog) {
@@ -114,19 +100,18 @@ public final class SiteMeters {
                 .sum();
     }
 
-    private Gauge.Builder<GossipNode> ofSite(
-            String meter, String name, ToDoubleFunction<Site> value) {
+    private Gauge.Builder<GossipNode> ofSite(String meter, String name, ToDoubleFunction<Site> value) {
         return gauge(
                         meter,
-                        catalog ->
-                                catalog.sites().stream()
-                                        .filter(site -> site.name().equals(name))
-                                        .mapToDouble(value)
-                                        .sum())
+                        catalog -> catalog.sites().stream()
+                                .filter(site -> site.name().equals(name))
+                                .mapToDouble(value)
+                                .sum())
                 .tag("gossip.site", name);
     }
 
     private Gauge.Builder<GossipNode> gauge(String meter, ToDoubleFunction<Catalog> value) {
-        return Gauge.builder(meter, node, it -> value.applyAsDouble(it.catalog())).tags(tags);
+        return Gauge.builder(meter, node, it -> value.applyAsDouble(it.catalog()))
+                .tags(tags);
     }
 }

@@ -9,9 +9,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.SiteLink;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -21,6 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes the other sites in the response of {@code /actuator/gossip}. Their instances are
@@ -31,10 +29,7 @@ import java.util.function.Predicate;
  * @param failovers the services whose calls currently go to other sites, keyed by service name
  */
 public record SitesDescriptor(
-        String home,
-        int homeWeight,
-        List<SiteDescriptor> others,
-        Map<String, FailoverDescriptor> failovers) {
+        String home, int homeWeight, List<SiteDescriptor> others, Map<String, FailoverDescriptor> failovers) {
 
     /**
      * Describes the sites in a catalog, or returns null if this cluster has no link to another
@@ -51,8 +46,7 @@ public record SitesDescriptor(
         members.forEach(it -> names.put(it.id(), it.name()));
         Map<String, FailoverDescriptor> failovers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (String service : catalog.services()) {
-            FailoverDescriptor.of(selections.apply(service))
-                    .ifPresent(it -> failovers.put(service, it));
+            FailoverDescriptor.of(selections.apply(service)).ifPresent(it -> failovers.put(service, it));
         }
         return new SitesDescriptor(
                 catalog.home().get(),
@@ -83,17 +77,16 @@ public record SitesDescriptor(
             List<ImportDescriptor> imports,
             List<String> problems) {
         static SiteDescriptor of(
-                Site site,
-                Catalog catalog,
-                Map<NodeId, String> names,
-                Function<String, Selection> selections) {
+                Site site, Catalog catalog, Map<NodeId, String> names, Function<String, Selection> selections) {
             return new SiteDescriptor(
                     site.name(),
                     site.state(),
                     catalog.weightOf(site.name()),
                     site.since().orElse(null),
                     site.roundTrip().map(Duration::toMillis).orElse(null),
-                    site.links().stream().map(it -> LinkDescriptor.of(it, names)).toList(),
+                    site.links().stream()
+                            .map(it -> LinkDescriptor.of(it, names))
+                            .toList(),
                     site.workingLinks(),
                     site.services().stream()
                             .map(it -> ImportDescriptor.of(it, catalog, selections))
@@ -129,31 +122,22 @@ public record SitesDescriptor(
      *     the site-qualified name otherwise
      */
     public record ImportDescriptor(
-            String name,
-            boolean failover,
-            boolean ingress,
-            long instances,
-            Map<InstanceState, Long> leftOut) {
-        static ImportDescriptor of(
-                String name, Catalog catalog, Function<String, Selection> selections) {
+            String name, boolean failover, boolean ingress, long instances, Map<InstanceState, Long> leftOut) {
+        static ImportDescriptor of(String name, Catalog catalog, Function<String, Selection> selections) {
             List<CatalogEntry> all = catalog.all(name);
             Instance first = all.get(0).instance();
             boolean failsOver = any(all, Instance.Remote::isFailover);
             Selection selection = selections.apply(failsOver ? first.service() : name);
             Map<InstanceState, Long> leftOut = new TreeMap<>();
-            Map<CatalogEntry, InstanceState> reasons =
-                    failsOver ? selection.remoteLeftOut() : selection.leftOut();
+            Map<CatalogEntry, InstanceState> reasons = failsOver ? selection.remoteLeftOut() : selection.leftOut();
             // Instances that are imported for failover get no calls until the service fails over.
             // The selection gives no reason for leaving them out, so report them as STANDBY.
-            InstanceState otherwise =
-                    failsOver && selection.failover().isEmpty() ? InstanceState.STANDBY : null;
+            InstanceState otherwise = failsOver && selection.failover().isEmpty() ? InstanceState.STANDBY : null;
             for (CatalogEntry entry : all) {
                 Optional.ofNullable(reasons.getOrDefault(entry, otherwise))
-                        .ifPresent(
-                                it -> leftOut.merge(it, (long) entry.instanceCount(), Long::sum));
+                        .ifPresent(it -> leftOut.merge(it, (long) entry.instanceCount(), Long::sum));
             }
-            return new ImportDescriptor(
-                    name, failsOver, any(all, Instance.Remote::isIngress), count(all), leftOut);
+            return new ImportDescriptor(name, failsOver, any(all, Instance.Remote::isIngress), count(all), leftOut);
         }
 
         static long count(List<CatalogEntry> imports) {
@@ -161,7 +145,9 @@ public record SitesDescriptor(
         }
 
         private static boolean any(List<CatalogEntry> imports, Predicate<Instance.Remote> test) {
-            return imports.stream().flatMap(it -> it.instance().remote().stream()).anyMatch(test);
+            return imports.stream()
+                    .flatMap(it -> it.instance().remote().stream())
+                    .anyMatch(test);
         }
     }
 
@@ -174,8 +160,7 @@ public record SitesDescriptor(
      * @param lastResort whether the instances that get the calls are only a last resort, for
      *     example because their site is disconnected
      */
-    public record FailoverDescriptor(
-            String text, int here, Map<String, Double> shares, boolean lastResort) {
+    public record FailoverDescriptor(String text, int here, Map<String, Double> shares, boolean lastResort) {
         /**
          * Describes the failover of a selection, or returns empty if all its calls stay in this
          * site.
@@ -183,13 +168,7 @@ public record SitesDescriptor(
         public static Optional<FailoverDescriptor> of(Selection selection) {
             return selection
                     .failover()
-                    .map(
-                            it ->
-                                    new FailoverDescriptor(
-                                            it.text(),
-                                            it.here(),
-                                            it.shares(),
-                                            selection.isLastResort()));
+                    .map(it -> new FailoverDescriptor(it.text(), it.here(), it.shares(), selection.isLastResort()));
         }
     }
 }

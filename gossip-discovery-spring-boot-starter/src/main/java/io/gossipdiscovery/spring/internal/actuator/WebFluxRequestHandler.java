@@ -2,18 +2,15 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.internal.report.metrics.ServedRequests.Failure;
 import io.micrometer.observation.Observation;
-
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.observation.ServerRequestObservationContext;
 
-import java.util.Objects;
-
 /** Counts the requests of WebFlux and its gateway. */
-public final class WebFluxRequestHandler
-        extends ServedRequestHandler<ServerRequestObservationContext> {
+public final class WebFluxRequestHandler extends ServedRequestHandler<ServerRequestObservationContext> {
 
     /** The gateway keeps the pattern of its route in this attribute, and not in the observation. */
     private static final String GATEWAY_PATTERN =
@@ -34,7 +31,8 @@ public final class WebFluxRequestHandler
     }
 
     @Override
-    @Nullable String header(ServerRequestObservationContext context, String name) {
+    @Nullable
+    String header(ServerRequestObservationContext context, String name) {
         return request(context).getHeaders().getFirst(name);
     }
 
@@ -54,8 +52,7 @@ public final class WebFluxRequestHandler
     @Override
     Failure failure(ServerRequestObservationContext context, int status) {
         String route =
-                context.getPathPattern() == null
-                                && context.getAttributes().get(GATEWAY_PATTERN) instanceof String it
+                context.getPathPattern() == null && context.getAttributes().get(GATEWAY_PATTERN) instanceof String it
                         ? it
                         : context.getPathPattern();
         return failure(request(context).getMethod().name(), route, status, context.getError());

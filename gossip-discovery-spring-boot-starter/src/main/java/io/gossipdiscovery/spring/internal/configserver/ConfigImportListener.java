@@ -5,7 +5,8 @@ import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryPrope
 import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.TestIsolation;
-
+import java.util.List;
+import java.util.Objects;
 import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.cloud.config.client.ConfigServerConfigDataLocationResolver.PropertyResolver;
@@ -16,9 +17,6 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.ClassUtils;
 
-import java.util.List;
-import java.util.Objects;
-
 /**
  * Lets {@code spring.config.import=configserver:} find the Config Server through gossip.
  *
@@ -27,8 +25,7 @@ import java.util.Objects;
  * why it is a listener. It runs before the listener that imports the configuration.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
-public final class ConfigImportListener
-        implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
+public final class ConfigImportListener implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
     @Override
     public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
         if (ClassUtils.isPresent(
@@ -39,47 +36,30 @@ public final class ConfigImportListener
     }
 
     private static final class WithConfigClient {
-        static void register(
-                ConfigurableBootstrapContext bootstrap, ConfigurableEnvironment environment) {
+        static void register(ConfigurableBootstrapContext bootstrap, ConfigurableEnvironment environment) {
             var otherRegistry = bootstrap.getRegisteredInstanceSupplier(Function.class);
-            bootstrap.register(
-                    Function.class,
-                    context -> {
-                        Function other = otherRegistry == null ? null : otherRegistry.get(context);
-                        return create(
-                                bootstrap,
-                                environment,
-                                other == null ? service -> List.of() : other);
-                    });
+            bootstrap.register(Function.class, context -> {
+                Function other = otherRegistry == null ? null : otherRegistry.get(context);
+                return create(bootstrap, environment, other == null ? service -> List.of() : other);
+            });
         }
 
         private static Function create(
-                ConfigurableBootstrapContext bootstrap,
-                ConfigurableEnvironment environment,
-                Function other) {
-            PropertyResolver settings =
-                    Objects.requireNonNull(bootstrap.get(PropertyResolver.class));
+                ConfigurableBootstrapContext bootstrap, ConfigurableEnvironment environment, Function other) {
+            PropertyResolver settings = Objects.requireNonNull(bootstrap.get(PropertyResolver.class));
             // Skip gossip in a test that does not set a cluster name of its own, so that the test
             // does not contact a real cluster. TestIsolation normally prevents that, but it runs
             // only after the Config Server has been looked up.
-            boolean isIsolated =
-                    TestIsolation.isInTest() && TestIsolation.clusterOfTest(environment) == null;
-            boolean isAbsent =
-                    !settings.get(PREFIX + ".enabled", Boolean.class, true)
-                            && settings.get(FallbackTemplate.PROPERTY, String.class, "").isBlank();
-            if (isIsolated
-                    || isAbsent
-                    || !settings.get("spring.cloud.discovery.enabled", Boolean.class, true)) {
+            boolean isIsolated = TestIsolation.isInTest() && TestIsolation.clusterOfTest(environment) == null;
+            boolean isAbsent = !settings.get(PREFIX + ".enabled", Boolean.class, true)
+                    && settings.get(FallbackTemplate.PROPERTY, String.class, "").isBlank();
+            if (isIsolated || isAbsent || !settings.get("spring.cloud.discovery.enabled", Boolean.class, true)) {
                 return other;
             }
-            ConfigServerLookup lookUp =
-                    new ConfigServerLookup(
-                            () ->
-                                    settings.resolveOrCreateConfigurationProperties(
-                                            PREFIX, GossipDiscoveryProperties.class),
-                            other::apply);
-            bootstrap.addCloseListener(
-                    closed -> closed.getApplicationContext().addApplicationListener(lookUp));
+            ConfigServerLookup lookUp = new ConfigServerLookup(
+                    () -> settings.resolveOrCreateConfigurationProperties(PREFIX, GossipDiscoveryProperties.class),
+                    other::apply);
+            bootstrap.addCloseListener(closed -> closed.getApplicationContext().addApplicationListener(lookUp));
             return lookUp;
         }
     }

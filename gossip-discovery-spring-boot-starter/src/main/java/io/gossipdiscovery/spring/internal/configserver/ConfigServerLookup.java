@@ -9,15 +9,6 @@ import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.internal.node.InitialViewWaiter;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.config.client.ConfigServerInstanceProvider;
-import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationListener;
-import org.springframework.context.event.ContextRefreshedEvent;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -28,6 +19,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.config.client.ConfigServerInstanceProvider;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
  * Finds Config Server instances for the Spring Cloud Config client. While the application starts,
@@ -35,8 +33,7 @@ import java.util.function.Supplier;
  * client.
  */
 public final class ConfigServerLookup
-        implements ConfigServerInstanceProvider.Function,
-                ApplicationListener<ContextRefreshedEvent> {
+        implements ConfigServerInstanceProvider.Function, ApplicationListener<ContextRefreshedEvent> {
     /**
      * The gossip nodes of the applications in this JVM. A configuration refresh looks up the Config
      * Server from a new bootstrap context, which cannot see the application's beans. This static
@@ -63,8 +60,7 @@ public final class ConfigServerLookup
      *     Config Server as before
      */
     public ConfigServerLookup(
-            Supplier<GossipDiscoveryProperties> settings,
-            Function<String, List<ServiceInstance>> otherRegistry) {
+            Supplier<GossipDiscoveryProperties> settings, Function<String, List<ServiceInstance>> otherRegistry) {
         this.settings = settings;
         this.otherRegistry = otherRegistry;
     }
@@ -85,10 +81,9 @@ public final class ConfigServerLookup
     @Override
     public List<ServiceInstance> apply(String service) {
         ApplicationContext context = application;
-        DiscoveryClient client =
-                context == null
-                        ? null
-                        : context.getBeanProvider(DiscoveryClient.class).getIfUnique();
+        DiscoveryClient client = context == null
+                ? null
+                : context.getBeanProvider(DiscoveryClient.class).getIfUnique();
         List<ServiceInstance> found;
         if (client != null) {
             found = client.getInstances(service);
@@ -113,21 +108,16 @@ public final class ConfigServerLookup
         }
         GossipDiscoveryProperties properties = settings.get();
         if (!properties.enabled()) {
-            return new FallbackDiscoveryClient(properties.loadBalancer().fallback())
-                    .getInstances(service);
+            return new FallbackDiscoveryClient(properties.loadBalancer().fallback()).getInstances(service);
         }
         try {
             Catalog catalog = catalog(properties, service);
             return new ServiceInstances().of(service, catalog.select(service));
         } catch (IOException e) {
-            IllegalStateException unknown =
-                    new IllegalStateException(
-                            "Cannot ask a seed for the Config Server '%s': %s. One seed must be running. Cluster, seeds and key of %s must be in the environment or in the application's main file, not in that of a profile"
-                                    .formatted(
-                                            service,
-                                            e.getMessage(),
-                                            GossipDiscoveryProperties.PREFIX),
-                            e);
+            IllegalStateException unknown = new IllegalStateException(
+                    "Cannot ask a seed for the Config Server '%s': %s. One seed must be running. Cluster, seeds and key of %s must be in the environment or in the application's main file, not in that of a profile"
+                            .formatted(service, e.getMessage(), GossipDiscoveryProperties.PREFIX),
+                    e);
             if (failure != null) {
                 unknown.addSuppressed(failure);
             }
@@ -135,8 +125,7 @@ public final class ConfigServerLookup
         }
     }
 
-    private Catalog catalog(GossipDiscoveryProperties properties, String service)
-            throws IOException {
+    private Catalog catalog(GossipDiscoveryProperties properties, String service) throws IOException {
         NodeConfig config = ConfigMapping.toReaderConfig(properties);
         for (GossipNode node : NODES.toArray(new GossipNode[0])) {
             if (node.isRunning() && node.cluster().equals(config.cluster())) {
@@ -144,7 +133,8 @@ public final class ConfigServerLookup
             }
         }
         return askSeeds(
-                new NodeClient(config), InitialViewWaiter.limit(properties.join().waitingTime()));
+                new NodeClient(config),
+                InitialViewWaiter.limit(properties.join().waitingTime()));
     }
 
     /**
@@ -159,8 +149,7 @@ public final class ConfigServerLookup
             } catch (NodeClient.WrongKeyException | NodeClient.VersionConflictException e) {
                 throw e;
             } catch (IOException e) {
-                long spentNanos =
-                        waitedNanos.addAndGet(System.nanoTime() - startNanos + RETRY_NANOS);
+                long spentNanos = waitedNanos.addAndGet(System.nanoTime() - startNanos + RETRY_NANOS);
                 if (spentNanos >= limit.toNanos() || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }

@@ -9,7 +9,6 @@ import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.LoadBalancer;
-
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -27,8 +26,7 @@ public final class ApplicationRouting {
      * The load balancing state of each called service, keyed by service name. There is one entry
      * for each child context that Spring Cloud LoadBalancer has created.
      */
-    private final Map<String, ServiceBalancer> balancers =
-            new ConcurrentSkipListMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, ServiceBalancer> balancers = new ConcurrentSkipListMap<>(String.CASE_INSENSITIVE_ORDER);
 
     /**
      * Creates an instance that has no load balancing state for any service yet.
@@ -55,16 +53,10 @@ public final class ApplicationRouting {
 
     /** Creates the load balancing state of a service, and makes it visible to the actuator. */
     public ServiceBalancer newBalancer(String service, LoadBalancer settings, NodeLifecycle node) {
-        Fallback fallback =
-                FallbackTemplate.expand(settings.fallback(), service)
-                        .filter(client.filter())
-                        .map(
-                                it ->
-                                        new Fallback(
-                                                it,
-                                                client.filter(),
-                                                () -> lastTerminated(node, service)))
-                        .orElse(null);
+        Fallback fallback = FallbackTemplate.expand(settings.fallback(), service)
+                .filter(client.filter())
+                .map(it -> new Fallback(it, client.filter(), () -> lastTerminated(node, service)))
+                .orElse(null);
         ServiceBalancer balancer = new ServiceBalancer(service, router, settings, fallback);
         balancers.put(service, balancer);
         return balancer;

@@ -15,13 +15,6 @@ import io.gossipdiscovery.spring.discovery.MemberChangedEvent;
 import io.gossipdiscovery.spring.discovery.ServiceInstancesChangedEvent;
 import io.gossipdiscovery.spring.discovery.SiteChangedEvent;
 import io.gossipdiscovery.spring.node.GossipNode;
-
-import org.slf4j.Logger;
-import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
-import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.context.SmartLifecycle;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,6 +29,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.SmartLifecycle;
 
 /**
  * Publishes application events when members or services change: {@link MemberChangedEvent}, {@link
@@ -65,8 +63,7 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
     private List<Member> memberList = List.of();
     private CatalogSnapshot catalog = CatalogSnapshot.empty();
     private final Map<Address, Member> members = new HashMap<>();
-    private final Map<String, List<ServiceInstance>> services =
-            new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, List<ServiceInstance>> services = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private Map<String, Site> sites = Map.of();
 
     /**
@@ -77,10 +74,7 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
      *     wait. If it is zero, no change waits, and the interval is {@link #HEARTBEAT_PAUSE}
      */
     public ChangePublisher(
-            GossipNode node,
-            ApplicationEventPublisher publisher,
-            Router router,
-            Duration heartbeatPause) {
+            GossipNode node, ApplicationEventPublisher publisher, Router router, Duration heartbeatPause) {
         this.node = node;
         this.heartbeatPause = heartbeatPause;
         this.publisher = publisher;
@@ -92,18 +86,15 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
         if (subscriptions.isEmpty()) {
             GossipDiscovery running = node.discovery();
             Address self = running.self().address();
-            subscriptions.add(
-                    running.watch(
-                            running::members, current -> membersChanged(self, current), thread));
+            subscriptions.add(running.watch(running::members, current -> membersChanged(self, current), thread));
             subscriptions.add(running.watch(running::catalog, this::catalogChanged, thread));
             ScheduledExecutorService timer = DaemonThreads.named("gossip-heartbeat");
             boolean mayWait = !heartbeatPause.isZero();
             long intervalMillis = (mayWait ? heartbeatPause : HEARTBEAT_PAUSE).toMillis();
-            HeartbeatThrottle throttle =
-                    new HeartbeatThrottle(
-                            () -> servicesWithInstances(running.catalog()),
-                            task -> timer.schedule(task, intervalMillis, TimeUnit.MILLISECONDS),
-                            () -> publish(new HeartbeatEvent(this, heartbeats.incrementAndGet())));
+            HeartbeatThrottle throttle = new HeartbeatThrottle(
+                    () -> servicesWithInstances(running.catalog()),
+                    task -> timer.schedule(task, intervalMillis, TimeUnit.MILLISECONDS),
+                    () -> publish(new HeartbeatEvent(this, heartbeats.incrementAndGet())));
             subscriptions.add(running.watch(any -> throttle.changed(mayWait)));
             subscriptions.add(timer::shutdownNow);
         }
@@ -143,9 +134,7 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
                 continue; // Nodes that were already dead when first seen have no events.
             }
             members.put(address, member);
-            if (before == null
-                    || !before.id().equals(member.id())
-                    || before.status() != member.status()) {
+            if (before == null || !before.id().equals(member.id()) || before.status() != member.status()) {
                 publish(new MemberChangedEvent(before, member));
             }
         }
@@ -175,9 +164,7 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
         for (String name : names) {
             List<ServiceInstance> before = services.getOrDefault(name, List.of());
             List<ServiceInstance> after =
-                    listed.contains(name)
-                            ? instances.of(name, router.select(catalog, name))
-                            : List.of();
+                    listed.contains(name) ? instances.of(name, router.select(catalog, name)) : List.of();
             services.compute(name, (key, old) -> after.isEmpty() ? null : after);
             if (!before.equals(after)) {
                 publish(new ServiceInstancesChangedEvent(name, before, after));

@@ -7,13 +7,11 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-
-import org.springframework.cloud.client.ServiceInstance;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Decides whether, and with which priority, calls may go to the platform's own name for a service,
@@ -43,10 +41,7 @@ final class Fallback {
      * @param lastTerminated returns the service's instance that stopped last, if the node remembers
      *     one
      */
-    Fallback(
-            Instance address,
-            Predicate<Instance> filter,
-            Supplier<Optional<Instance>> lastTerminated) {
+    Fallback(Instance address, Predicate<Instance> filter, Supplier<Optional<Instance>> lastTerminated) {
         this.instance = new GossipServiceInstance(address);
         this.filter = filter;
         this.lastTerminated = lastTerminated;
@@ -60,10 +55,7 @@ final class Fallback {
         } else {
             // An instance may have come and gone since the last call.
             lastKnown =
-                    lastTerminated
-                            .get()
-                            .map(List::of)
-                            .orElse(lastKnown.isEmpty() ? instancesOf(remote) : lastKnown);
+                    lastTerminated.get().map(List::of).orElse(lastKnown.isEmpty() ? instancesOf(remote) : lastKnown);
         }
     }
 
@@ -94,8 +86,7 @@ final class Fallback {
             }
             if (!instance.isSecure() && new GossipServiceInstance(known).isSecure()) {
                 return Optional.of(
-                        known.id()
-                                + " uses TLS, and gossip.discovery.load-balancer.fallback is not an https URL");
+                        known.id() + " uses TLS, and gossip.discovery.load-balancer.fallback is not an https URL");
             }
         }
         return Optional.empty();

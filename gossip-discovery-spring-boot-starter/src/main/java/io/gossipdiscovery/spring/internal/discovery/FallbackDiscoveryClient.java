@@ -4,11 +4,9 @@ import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.node.SwitchedOffNode;
 import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
-
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
-
-import java.util.List;
 
 /**
  * Answers every lookup with the fallback address while gossip is switched off. Any other discovery
@@ -38,9 +36,7 @@ public class FallbackDiscoveryClient extends GossipDiscoveryClient {
 
     @Override
     public List<ServiceInstance> getInstances(String serviceId) {
-        return FallbackTemplate.expand(template, serviceId)
-                .<ServiceInstance>map(GossipServiceInstance::new)
-                .stream()
+        return FallbackTemplate.expand(template, serviceId).<ServiceInstance>map(GossipServiceInstance::new).stream()
                 .toList();
     }
 

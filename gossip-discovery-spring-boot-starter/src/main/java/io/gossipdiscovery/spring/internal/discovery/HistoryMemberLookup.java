@@ -5,7 +5,6 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeMetadata;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -33,10 +32,11 @@ public final class HistoryMemberLookup {
     public static Optional<Member> of(GossipDiscovery node, CatalogEntry entry) {
         if (entry.isExternal()) {
             NodeMetadata only = new NodeMetadata(1, new TreeMap<>(), List.of(entry.instance()));
-            MemberStatus status =
-                    entry.state().mayHaveStopped() ? MemberStatus.SUSPECT : MemberStatus.ALIVE;
+            MemberStatus status = entry.state().mayHaveStopped() ? MemberStatus.SUSPECT : MemberStatus.ALIVE;
             return Optional.of(new Member(entry.node(), status, 0, Optional.of(only)));
         }
-        return node.members().stream().filter(it -> it.id().equals(entry.node())).findAny();
+        return node.members().stream()
+                .filter(it -> it.id().equals(entry.node()))
+                .findAny();
     }
 }

@@ -1,11 +1,10 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.RandomAccess;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A modifiable copy of an immutable list, which copies the elements only at its first change. The
@@ -58,8 +57,7 @@ public final class LazyCopyList<E> extends AbstractList<E> implements RandomAcce
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof LazyCopyList<?> that && elements == that.elements
-                || super.equals(other);
+        return other instanceof LazyCopyList<?> that && elements == that.elements || super.equals(other);
     }
 
     @Override

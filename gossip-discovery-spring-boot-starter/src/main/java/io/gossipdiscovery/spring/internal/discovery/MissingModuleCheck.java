@@ -4,7 +4,7 @@ import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
 import io.gossipdiscovery.spring.internal.properties.MissingModuleException;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
-
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -19,8 +19,6 @@ import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactive
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
 
-import java.util.List;
-
 /**
  * Detects libraries that require one of our optional modules, and reports if that module is
  * missing. It runs before the application registers anywhere, even with lazy initialization.
@@ -29,8 +27,7 @@ public final class MissingModuleCheck implements SmartInitializingSingleton {
 
     public static final String ADMIN_LISTENER =
             "de.codecentric.boot.admin.server.cloud.discovery.InstanceDiscoveryListener";
-    private static final String ADMIN_MODULE =
-            "io.gossipdiscovery.spring.admin.GossipAdminAutoConfiguration";
+    private static final String ADMIN_MODULE = "io.gossipdiscovery.spring.admin.GossipAdminAutoConfiguration";
 
     private static final Logger log = LoggerFactory.getLogger(MissingModuleCheck.class);
 
@@ -53,13 +50,12 @@ public final class MissingModuleCheck implements SmartInitializingSingleton {
             for (Object bean : context.getBeansOfType(DiscoveryClient.class).values()) {
                 if (withoutProxy(bean) instanceof CompositeDiscoveryClient composite) {
                     refuseOthers(
-                            composite.getDiscoveryClients(),
-                            GossipDiscoveryClient.class,
-                            SimpleDiscoveryClient.class);
+                            composite.getDiscoveryClients(), GossipDiscoveryClient.class, SimpleDiscoveryClient.class);
                 }
             }
             if (ClassUtils.isPresent("reactor.core.publisher.Flux", context.getClassLoader())) {
-                for (Object bean : context.getBeansOfType(ReactiveDiscoveryClient.class).values()) {
+                for (Object bean :
+                        context.getBeansOfType(ReactiveDiscoveryClient.class).values()) {
                     if (withoutProxy(bean) instanceof ReactiveCompositeDiscoveryClient composite) {
                         refuseOthers(
                                 composite.getDiscoveryClients(),
@@ -87,12 +83,11 @@ public final class MissingModuleCheck implements SmartInitializingSingleton {
      * external services.
      */
     private void refuseOthers(List<?> members, Class<?> gossip, Class<?> simple) {
-        List<String> others =
-                members.stream()
-                        .map(AopProxyUtils::ultimateTargetClass)
-                        .filter(it -> !gossip.isAssignableFrom(it) && !simple.isAssignableFrom(it))
-                        .map(Class::getName)
-                        .toList();
+        List<String> others = members.stream()
+                .map(AopProxyUtils::ultimateTargetClass)
+                .filter(it -> !gossip.isAssignableFrom(it) && !simple.isAssignableFrom(it))
+                .map(Class::getName)
+                .toList();
         if (!others.isEmpty() && others.stream().allMatch(this::isOfApplication)) {
             log.warn(
                     "This application has its own discovery client beside gossip: {}. If both know a service, Spring Cloud uses only the first list. To merge the lists, add the dependency io.gossipdiscovery:gossip-discovery-migration.",
@@ -120,10 +115,7 @@ public final class MissingModuleCheck implements SmartInitializingSingleton {
         ClassLoader loader = context.getClassLoader();
         return ClassUtils.isPresent(className, loader)
                 && BeanFactoryUtils.beanNamesForTypeIncludingAncestors(
-                                        context,
-                                        ClassUtils.resolveClassName(className, loader),
-                                        true,
-                                        false)
+                                        context, ClassUtils.resolveClassName(className, loader), true, false)
                                 .length
                         > 0;
     }

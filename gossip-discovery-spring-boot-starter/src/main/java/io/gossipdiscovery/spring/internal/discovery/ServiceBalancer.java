@@ -12,11 +12,6 @@ import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.Choice;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.LoadBalancer;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.springframework.cloud.client.ServiceInstance;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +19,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Holds the load balancing state ({@link Balancer}) for one service that this application calls,
@@ -64,8 +62,7 @@ public final class ServiceBalancer {
     private record Gossip(Selection selection) implements Source {}
 
     /** Another discovery client. The selection supplies the other sites for a failover. */
-    private record OtherClient(List<ServiceInstance> instances, Selection selection)
-            implements Source {}
+    private record OtherClient(List<ServiceInstance> instances, Selection selection) implements Source {}
 
     /** Gossip and another registry together, during a migration. */
     private record Merged(List<Candidate<ServiceInstance>> candidates) implements Source {}
@@ -75,17 +72,15 @@ public final class ServiceBalancer {
      *
      * @param router applies the application's instance filters
      */
-    ServiceBalancer(
-            String service, Router router, LoadBalancer settings, @Nullable Fallback fallback) {
+    ServiceBalancer(String service, Router router, LoadBalancer settings, @Nullable Fallback fallback) {
         this.fallback = fallback;
         this.service = service;
         this.router = router;
-        this.balancer =
-                new Balancer<>(
-                        ServiceBalancer::targetOf,
-                        () -> ThreadLocalRandom.current().nextDouble(),
-                        settings.ejectionTime(),
-                        settings.choice() == Choice.ADAPTIVE);
+        this.balancer = new Balancer<>(
+                ServiceBalancer::targetOf,
+                () -> ThreadLocalRandom.current().nextDouble(),
+                settings.ejectionTime(),
+                settings.choice() == Choice.ADAPTIVE);
     }
 
     /** Returns the service name as the application has written it, which may have a site suffix. */
@@ -147,10 +142,8 @@ public final class ServiceBalancer {
         }
         List<Candidate<ServiceInstance>> all = new ArrayList<>();
         listed.stream()
-                .filter(
-                        it ->
-                                !ServiceInstances.isRemote(it)
-                                        || latest.selection.candidates().isEmpty())
+                .filter(it -> !ServiceInstances.isRemote(it)
+                        || latest.selection.candidates().isEmpty())
                 .forEach(it -> all.add(Candidate.of(it, Priority.HEALTHY)));
         if (!listed.isEmpty()) {
             candidatesOf(latest.selection).stream()
@@ -187,9 +180,7 @@ public final class ServiceBalancer {
 
     private void update(List<Candidate<ServiceInstance>> latest, Source from) {
         List<Candidate<ServiceInstance>> all = new ArrayList<>();
-        latest.stream()
-                .filter(it -> it.instance().getPort() != 0)
-                .forEach(it -> all.add(withMetadata(it)));
+        latest.stream().filter(it -> it.instance().getPort() != 0).forEach(it -> all.add(withMetadata(it)));
         if (fallback != null && mayFallBack(from) && isUnrestricted(fallback, all.isEmpty())) {
             updateWith(fallback, all, System.nanoTime());
         } else {
@@ -201,25 +192,20 @@ public final class ServiceBalancer {
 
     /** The fallback does not stand in for another registry or for fixed addresses. */
     private static boolean mayFallBack(Source source) {
-        return source instanceof Gossip
-                || source instanceof OtherClient other && other.instances.isEmpty();
+        return source instanceof Gossip || source instanceof OtherClient other && other.instances.isEmpty();
     }
 
     private boolean isUnrestricted(Fallback fallback, boolean isNeeded) {
         Optional<String> restriction = fallback.restriction();
         if (restriction.isPresent() && isNeeded) {
-            log.warn(
-                    "Calls to {} do not use the fallback, because the instance {}",
-                    service,
-                    restriction.get());
+            log.warn("Calls to {} do not use the fallback, because the instance {}", service, restriction.get());
         }
         return restriction.isEmpty();
     }
 
     private void updateWith(Fallback fallback, List<Candidate<ServiceInstance>> all, long now) {
         boolean hasOnlyLastResorts =
-                !all.isEmpty()
-                        && all.stream().allMatch(it -> it.priority() == Priority.LAST_RESORT);
+                !all.isEmpty() && all.stream().allMatch(it -> it.priority() == Priority.LAST_RESORT);
         fallback.connects &= hasOnlyLastResorts;
         all.add(fallback.candidate());
         balancer.update(all, now);
@@ -230,9 +216,7 @@ public final class ServiceBalancer {
 
     /** Records whether a check could connect, which decides the priority of the fallback. */
     public synchronized void checked(Target target, boolean connects) {
-        if (fallback != null
-                && fallback.connects != connects
-                && target.equals(targetOf(fallback.instance))) {
+        if (fallback != null && fallback.connects != connects && target.equals(targetOf(fallback.instance))) {
             fallback.connects = connects;
             update(candidates, source);
         }

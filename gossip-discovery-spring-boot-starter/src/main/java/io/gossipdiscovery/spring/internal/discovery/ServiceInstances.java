@@ -4,15 +4,13 @@ import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-
-import org.springframework.cloud.client.ServiceInstance;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Converts a {@link Selection} to a list of {@link ServiceInstance} objects, and caches the list
@@ -37,8 +35,7 @@ public final class ServiceInstances {
         if (instance instanceof GossipServiceInstance ours) {
             return ours.instance().site();
         }
-        return Optional.ofNullable(instance.getMetadata())
-                .map(it -> it.get(GossipServiceInstance.SITE));
+        return Optional.ofNullable(instance.getMetadata()).map(it -> it.get(GossipServiceInstance.SITE));
     }
 
     /** Returns the name of an instance's service without its site. */

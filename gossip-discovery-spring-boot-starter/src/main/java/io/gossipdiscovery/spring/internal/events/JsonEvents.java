@@ -11,13 +11,6 @@ import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.spring.events.GossipEvents;
 import io.gossipdiscovery.spring.events.QueryHandler;
 import io.gossipdiscovery.spring.node.GossipNode;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.util.function.SingletonSupplier;
-
-import tools.jackson.databind.json.JsonMapper;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,6 +21,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.util.function.SingletonSupplier;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Writes events and queries as JSON, and passes received ones to listeners and handlers. */
 public final class JsonEvents implements GossipEvents {
@@ -62,11 +59,9 @@ public final class JsonEvents implements GossipEvents {
 
     @Override
     public void publish(Object event) {
-        Class<?> type =
-                event instanceof Enum<?> constant ? constant.getDeclaringClass() : event.getClass();
+        Class<?> type = event instanceof Enum<?> constant ? constant.getDeclaringClass() : event.getClass();
         if (!types.contains(type)) {
-            throw new IllegalArgumentException(
-                    "Add " + type.getName() + " to gossip.discovery.event-types");
+            throw new IllegalArgumentException("Add " + type.getName() + " to gossip.discovery.event-types");
         }
         byte[] payload = write(event);
         if (!readableTypes.contains(type)) {
@@ -79,8 +74,7 @@ public final class JsonEvents implements GossipEvents {
     }
 
     @Override
-    public <T> CompletableFuture<Responses<T>> query(
-            Object query, Class<T> response, Duration timeout) {
+    public <T> CompletableFuture<Responses<T>> query(Object query, Class<T> response, Duration timeout) {
         return messaging()
                 .query(query.getClass().getName(), write(query), timeout)
                 .thenApply(responses -> read(responses, response));
@@ -103,35 +97,29 @@ public final class JsonEvents implements GossipEvents {
         try {
             event = read(received.payload(), type);
         } catch (IllegalArgumentException e) {
-            listeners.publishEvent(
-                    new EventsLost(received.publisher(), received.number(), received.number()));
+            listeners.publishEvent(new EventsLost(received.publisher(), received.number(), received.number()));
             throw e;
         }
         listeners.publishEvent(event);
     }
 
     private <Q> Subscription respond(Messaging messaging, QueryHandler<Q> handler) {
-        return messaging.respond(
-                handler.type().getName(),
-                query -> {
-                    Q asked = read(query, handler.type());
-                    return write(handler.responder().apply(asked));
-                });
+        return messaging.respond(handler.type().getName(), query -> {
+            Q asked = read(query, handler.type());
+            return write(handler.responder().apply(asked));
+        });
     }
 
     private <T> Responses<T> read(QueryResponses responses, Class<T> type) {
         Map<NodeId, T> values = new LinkedHashMap<>();
         List<NodeId> missing = new ArrayList<>(responses.missing());
-        responses
-                .responses()
-                .forEach(
-                        (member, response) -> {
-                            try {
-                                values.put(member, read(response, type));
-                            } catch (IllegalArgumentException e) {
-                                missing.add(member);
-                            }
-                        });
+        responses.responses().forEach((member, response) -> {
+            try {
+                values.put(member, read(response, type));
+            } catch (IllegalArgumentException e) {
+                missing.add(member);
+            }
+        });
         return new Responses<>(values, missing);
     }
 
@@ -141,11 +129,10 @@ public final class JsonEvents implements GossipEvents {
         } catch (Exception e) {
             // The exception is not passed on, because its message contains untrusted text from the
             // sender.
-            throw new IllegalArgumentException(
-                    "Cannot read "
-                            + type.getName()
-                            + " from JSON: "
-                            + TextSanitizer.of(String.valueOf(e.getMessage())));
+            throw new IllegalArgumentException("Cannot read "
+                    + type.getName()
+                    + " from JSON: "
+                    + TextSanitizer.of(String.valueOf(e.getMessage())));
         }
     }
 

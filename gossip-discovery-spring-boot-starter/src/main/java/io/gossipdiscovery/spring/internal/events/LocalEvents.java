@@ -4,14 +4,12 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.spring.events.GossipEvents;
 import io.gossipdiscovery.spring.events.QueryHandler;
-
-import org.springframework.context.ApplicationEventPublisher;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.springframework.context.ApplicationEventPublisher;
 
 /**
  * The {@link GossipEvents} implementation that is used when discovery is disabled. Events reach
@@ -40,8 +38,7 @@ public final class LocalEvents implements GossipEvents {
     }
 
     @Override
-    public <T> CompletableFuture<Responses<T>> query(
-            Object query, Class<T> response, Duration timeout) {
+    public <T> CompletableFuture<Responses<T>> query(Object query, Class<T> response, Duration timeout) {
         for (QueryHandler<?> handler : handlers) {
             if (handler.type() == query.getClass()) {
                 return CompletableFuture.completedFuture(query(handler, query, response));
@@ -50,8 +47,7 @@ public final class LocalEvents implements GossipEvents {
         return CompletableFuture.completedFuture(new Responses<>(Map.of(), List.of()));
     }
 
-    private static <Q, T> Responses<T> query(
-            QueryHandler<Q> handler, Object query, Class<T> response) {
+    private static <Q, T> Responses<T> query(QueryHandler<Q> handler, Object query, Class<T> response) {
         try {
             T value = response.cast(handler.responder().apply(handler.type().cast(query)));
             return new Responses<>(Map.of(SELF, value), List.of());

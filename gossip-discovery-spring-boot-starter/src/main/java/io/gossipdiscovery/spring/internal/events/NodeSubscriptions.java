@@ -3,11 +3,9 @@ package io.gossipdiscovery.spring.internal.events;
 import io.gossipdiscovery.messaging.Messaging;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.spring.node.GossipNode;
-
-import org.springframework.context.SmartLifecycle;
-
 import java.util.List;
 import java.util.function.Function;
+import org.springframework.context.SmartLifecycle;
 
 /** Subscribes to messages from other nodes when the context starts, and unsubscribes on stop. */
 public final class NodeSubscriptions implements SmartLifecycle {
@@ -25,8 +23,7 @@ public final class NodeSubscriptions implements SmartLifecycle {
      * @param phase {@link SmartLifecycle} phase in which to subscribe
      * @param subscribe called on start; returns the subscriptions to end on stop
      */
-    public NodeSubscriptions(
-            GossipNode node, int phase, Function<Messaging, List<Subscription>> subscribe) {
+    public NodeSubscriptions(GossipNode node, int phase, Function<Messaging, List<Subscription>> subscribe) {
         this.node = node;
         this.phase = phase;
         this.subscribe = subscribe;

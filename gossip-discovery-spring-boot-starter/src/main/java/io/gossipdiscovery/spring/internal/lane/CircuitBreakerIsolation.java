@@ -4,7 +4,12 @@ import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.github.resilience4j.reactor.circuitbreaker.operator.CircuitBreakerOperator;
 import io.github.resilience4j.spring6.circuitbreaker.configure.ReactorCircuitBreakerAspectExt;
-
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aspectj.lang.ProceedingJoinPoint;
 import org.jspecify.annotations.Nullable;
@@ -14,17 +19,9 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.client.circuitbreaker.ReactiveCircuitBreaker;
 import org.springframework.core.NativeDetector;
-
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
-
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /**
  * Keeps lane calls away from the Resilience4j circuit breakers of a shared application, so that a
@@ -36,14 +33,8 @@ import java.util.function.UnaryOperator;
  */
 public final class CircuitBreakerIsolation implements BeanPostProcessor {
     /** The methods by which a breaker admits a call and learns its outcome. */
-    private static final Set<String> CALL_METHODS =
-            Set.of(
-                    "tryAcquirePermission",
-                    "acquirePermission",
-                    "releasePermission",
-                    "onError",
-                    "onSuccess",
-                    "onResult");
+    private static final Set<String> CALL_METHODS = Set.of(
+            "tryAcquirePermission", "acquirePermission", "releasePermission", "onError", "onSuccess", "onResult");
 
     // Named, because an application may have only some of the modules of Resilience4j.
     private static final String FACTORY =
@@ -73,10 +64,7 @@ public final class CircuitBreakerIsolation implements BeanPostProcessor {
             return mapResults(
                     bean,
                     false,
-                    it ->
-                            it instanceof CircuitBreaker breaker
-                                    ? forRequest(breaker, IncomingHeaders.current())
-                                    : it);
+                    it -> it instanceof CircuitBreaker breaker ? forRequest(breaker, IncomingHeaders.current()) : it);
         }
         return switch (type) {
             case REACTIVE_FACTORY -> mapResults(bean, true, Deferred::wrap);
@@ -85,8 +73,7 @@ public final class CircuitBreakerIsolation implements BeanPostProcessor {
         };
     }
 
-    private static Object mapResults(
-            Object bean, boolean proxyTargetClass, UnaryOperator<@Nullable Object> change) {
+    private static Object mapResults(Object bean, boolean proxyTargetClass, UnaryOperator<@Nullable Object> change) {
         if (NativeDetector.inNativeImage()) {
             return bean; // it cannot generate classes
         }
@@ -105,19 +92,12 @@ public final class CircuitBreakerIsolation implements BeanPostProcessor {
             return shared;
         }
         CircuitBreaker own = CircuitBreaker.of(shared.getName(), shared.getCircuitBreakerConfig());
-        InvocationHandler handler =
-                (proxy, method, arguments) ->
-                        method.isDefault()
-                                ? InvocationHandler.invokeDefault(proxy, method, arguments)
-                                : AopUtils.invokeJoinpointUsingReflection(
-                                        CALL_METHODS.contains(method.getName()) ? own : shared,
-                                        method,
-                                        arguments);
-        return (CircuitBreaker)
-                Proxy.newProxyInstance(
-                        CircuitBreaker.class.getClassLoader(),
-                        new Class<?>[] {CircuitBreaker.class},
-                        handler);
+        InvocationHandler handler = (proxy, method, arguments) -> method.isDefault()
+                ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                : AopUtils.invokeJoinpointUsingReflection(
+                        CALL_METHODS.contains(method.getName()) ? own : shared, method, arguments);
+        return (CircuitBreaker) Proxy.newProxyInstance(
+                CircuitBreaker.class.getClassLoader(), new Class<?>[] {CircuitBreaker.class}, handler);
     }
 
     /**
@@ -125,13 +105,10 @@ public final class CircuitBreakerIsolation implements BeanPostProcessor {
      * observation on only for breakers that are created after the factory has received its {@code
      * ObservationRegistry}.
      */
-    private record WithLaneHeader(
-            org.springframework.cloud.client.circuitbreaker.CircuitBreaker breaker)
+    private record WithLaneHeader(org.springframework.cloud.client.circuitbreaker.CircuitBreaker breaker)
             implements org.springframework.cloud.client.circuitbreaker.CircuitBreaker {
         static @Nullable Object wrap(@Nullable Object result) {
-            return result
-                            instanceof
-                            org.springframework.cloud.client.circuitbreaker.CircuitBreaker it
+            return result instanceof org.springframework.cloud.client.circuitbreaker.CircuitBreaker it
                     ? new WithLaneHeader(it)
                     : result;
         }
@@ -160,14 +137,12 @@ public final class CircuitBreakerIsolation implements BeanPostProcessor {
 
         @Override
         public <T> Mono<T> run(Mono<T> call, Function<Throwable, Mono<T>> fallback) {
-            return Mono.deferContextual(
-                    it -> IncomingHeaders.current(it).during(() -> breaker.run(call, fallback)));
+            return Mono.deferContextual(it -> IncomingHeaders.current(it).during(() -> breaker.run(call, fallback)));
         }
 
         @Override
         public <T> Flux<T> run(Flux<T> call, Function<Throwable, Flux<T>> fallback) {
-            return Flux.deferContextual(
-                    it -> IncomingHeaders.current(it).during(() -> breaker.run(call, fallback)));
+            return Flux.deferContextual(it -> IncomingHeaders.current(it).during(() -> breaker.run(call, fallback)));
         }
     }
 
@@ -179,20 +154,15 @@ public final class CircuitBreakerIsolation implements BeanPostProcessor {
         }
 
         @Override
-        public Object handle(ProceedingJoinPoint method, CircuitBreaker shared, String name)
-                throws Throwable {
+        public Object handle(ProceedingJoinPoint method, CircuitBreaker shared, String name) throws Throwable {
             Object result = method.proceed();
             return result instanceof Mono<?> mono
                     ? mono.transformDeferredContextual((it, context) -> guard(it, shared, context))
-                    : ((Flux<?>) result)
-                            .transformDeferredContextual(
-                                    (it, context) -> guard(it, shared, context));
+                    : ((Flux<?>) result).transformDeferredContextual((it, context) -> guard(it, shared, context));
         }
 
-        private static <T> Publisher<T> guard(
-                Publisher<T> call, CircuitBreaker shared, ContextView context) {
-            return CircuitBreakerOperator.<T>of(
-                            forRequest(shared, IncomingHeaders.current(context)))
+        private static <T> Publisher<T> guard(Publisher<T> call, CircuitBreaker shared, ContextView context) {
+            return CircuitBreakerOperator.<T>of(forRequest(shared, IncomingHeaders.current(context)))
                     .apply(call);
         }
     }

@@ -5,15 +5,12 @@ import io.micrometer.observation.NullObservation;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.ObservationView;
-
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
-
 import reactor.util.context.ContextView;
-
-import java.util.function.Supplier;
 
 /**
  * The headers of an incoming request that decide where the calls made for it go. They are carried
@@ -28,9 +25,7 @@ public final class IncomingHeaders {
     public static final IncomingHeaders NONE = new IncomingHeaders(null, null);
 
     private static final boolean HAS_SERVLETS =
-            ClassUtils.isPresent(
-                            "jakarta.servlet.ServletRequest",
-                            IncomingHeaders.class.getClassLoader())
+            ClassUtils.isPresent("jakarta.servlet.ServletRequest", IncomingHeaders.class.getClassLoader())
                     && ClassUtils.isPresent(
                             "org.springframework.web.context.request.RequestContextHolder",
                             IncomingHeaders.class.getClassLoader());
@@ -55,9 +50,7 @@ public final class IncomingHeaders {
 
     /** Returns the headers of the request that a reactive pipeline serves. */
     public static IncomingHeaders current(ContextView context) {
-        return context.hasKey(IncomingHeaders.class)
-                ? context.get(IncomingHeaders.class)
-                : current();
+        return context.hasKey(IncomingHeaders.class) ? context.get(IncomingHeaders.class) : current();
     }
 
     /** Returns the headers of the request that this thread serves. */
@@ -108,10 +101,8 @@ public final class IncomingHeaders {
     private static final class Servlets {
         static IncomingHeaders current() {
             try {
-                return RequestContextHolder.getRequestAttributes()
-                                        instanceof ServletRequestAttributes it
-                                && it.getRequest().getAttribute(ATTRIBUTE)
-                                        instanceof IncomingHeaders found
+                return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes it
+                                && it.getRequest().getAttribute(ATTRIBUTE) instanceof IncomingHeaders found
                         ? found
                         : NONE;
             } catch (RuntimeException e) {

@@ -14,11 +14,6 @@ import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.springframework.cloud.client.ServiceInstance;
-
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +23,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Has a {@link Balancer} for each lane and called service. It is plain round robin, raises no
@@ -57,16 +55,11 @@ public final class LaneBalancers {
      *
      * @throws LaneException if the call needs an instance of the lane, and none is usable
      */
-    public Optional<ServiceInstance> pick(
-            String service, LaneHeader laneHeader, List<Target> tried) {
+    public Optional<ServiceInstance> pick(String service, LaneHeader laneHeader, List<Target> tried) {
         Catalog catalog = node.awaitCatalog(service);
         return needsLane(service, laneHeader, catalog)
                 ? Optional.of(
-                        of(service, laneHeader)
-                                .pick(
-                                        laneHeader,
-                                        catalog.inLane(service, laneHeader.lane()),
-                                        tried))
+                        of(service, laneHeader).pick(laneHeader, catalog.inLane(service, laneHeader.lane()), tried))
                 : Optional.empty();
     }
 
@@ -100,49 +93,40 @@ public final class LaneBalancers {
     /** All lanes without instances share one balancer for each service, which bounds the memory. */
     private LaneBalancer of(String service, LaneHeader laneHeader) {
         Catalog catalog = node.catalog();
-        String lane =
-                catalog.lanes().containsKey(laneHeader.lane()) ? laneHeader.lane() : UNKNOWN_LANE;
+        String lane = catalog.lanes().containsKey(laneHeader.lane()) ? laneHeader.lane() : UNKNOWN_LANE;
         ServiceLane key = new ServiceLane(service.toLowerCase(Locale.ROOT), lane);
         if (!balancers.containsKey(key)) {
             dropEnded(catalog);
         }
         // A restart of the context brings a new node.
-        node.runningNode()
-                .ifPresent(it -> it.diagnostics().setLaneCalls(() -> calls(it.catalog())));
+        node.runningNode().ifPresent(it -> it.diagnostics().setLaneCalls(() -> calls(it.catalog())));
         return balancers.computeIfAbsent(key, LaneBalancer::new);
     }
 
     private void dropEnded(Catalog catalog) {
         balancers
                 .keySet()
-                .removeIf(
-                        it ->
-                                !it.lane().equals(UNKNOWN_LANE)
-                                        && !catalog.lanes().containsKey(it.lane()));
+                .removeIf(it ->
+                        !it.lane().equals(UNKNOWN_LANE) && !catalog.lanes().containsKey(it.lane()));
     }
 
     /** Returns the calls to instances of lanes, and this application's own if it is in a lane. */
     private Map<String, CallWindow> calls(Catalog catalog) {
         dropEnded(catalog);
         Map<String, CallWindow> calls = new HashMap<>();
-        balancers.forEach(
-                (key, it) -> {
-                    if (!catalog.inLane(key.service(), key.lane()).isEmpty()) {
-                        calls.put(key.toString(), it.balancer.window());
-                    } else if (key.lane().equals(ownLane)) {
-                        calls.put(key.service(), it.balancer.window());
-                    }
-                });
+        balancers.forEach((key, it) -> {
+            if (!catalog.inLane(key.service(), key.lane()).isEmpty()) {
+                calls.put(key.toString(), it.balancer.window());
+            } else if (key.lane().equals(ownLane)) {
+                calls.put(key.service(), it.balancer.window());
+            }
+        });
         return calls;
     }
 
     private final class LaneBalancer {
-        final Balancer<ServiceInstance> balancer =
-                new Balancer<>(
-                        ServiceBalancer::targetOf,
-                        () -> ThreadLocalRandom.current().nextDouble(),
-                        Duration.ZERO,
-                        false);
+        final Balancer<ServiceInstance> balancer = new Balancer<>(
+                ServiceBalancer::targetOf, () -> ThreadLocalRandom.current().nextDouble(), Duration.ZERO, false);
 
         private final ServiceLane key;
         private List<CatalogEntry> entries = List.of();
@@ -153,26 +137,18 @@ public final class LaneBalancers {
             this.key = key;
         }
 
-        synchronized ServiceInstance pick(
-                LaneHeader laneHeader, List<CatalogEntry> latest, List<Target> tried) {
+        synchronized ServiceInstance pick(LaneHeader laneHeader, List<CatalogEntry> latest, List<Target> tried) {
             long now = System.nanoTime();
             if (latest != entries) {
                 Selection selection = router.selectInLane(latest);
-                balancer.update(
-                        selection.candidates(it -> GossipServiceInstance.of(key.service(), it)),
-                        now);
-                reasons =
-                        latest.isEmpty()
-                                ? NO_INSTANCE
-                                : selection.leftOut().entrySet().stream()
-                                        .map(
-                                                it ->
-                                                        it.getKey().instance().id()
-                                                                + ": "
-                                                                + it.getValue().text())
-                                        .collect(
-                                                Collectors.joining(
-                                                        "; ", "it has no usable instance (", ")"));
+                balancer.update(selection.candidates(it -> GossipServiceInstance.of(key.service(), it)), now);
+                reasons = latest.isEmpty()
+                        ? NO_INSTANCE
+                        : selection.leftOut().entrySet().stream()
+                                .map(it -> it.getKey().instance().id()
+                                        + ": "
+                                        + it.getValue().text())
+                                .collect(Collectors.joining("; ", "it has no usable instance (", ")"));
                 entries = latest;
                 logged = "";
             }
@@ -182,14 +158,13 @@ public final class LaneBalancers {
         /** Logs a reason once, because a fallback of the application may hide it. */
         synchronized RuntimeException failure(LaneHeader laneHeader, String reason) {
             balancer.foundNoInstance(System.nanoTime());
-            String text =
-                    "Calls to "
-                            + key.service()
-                            + " in the lane "
-                            + laneHeader.lane()
-                            + " fail, because "
-                            + reason
-                            + ".";
+            String text = "Calls to "
+                    + key.service()
+                    + " in the lane "
+                    + laneHeader.lane()
+                    + " fail, because "
+                    + reason
+                    + ".";
             if (!text.equals(logged)) {
                 logged = text;
                 log.warn("{}", text);

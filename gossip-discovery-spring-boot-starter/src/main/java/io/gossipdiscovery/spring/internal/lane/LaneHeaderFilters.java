@@ -1,12 +1,14 @@
 package io.gossipdiscovery.spring.internal.lane;
 
 import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
-
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Supplier;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;
@@ -17,13 +19,7 @@ import org.springframework.web.filter.ServerHttpObservationFilter;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
-
 import reactor.core.publisher.Mono;
-
-import java.io.IOException;
-import java.util.Collections;
-import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * Check the lane header of each incoming request, and hand its {@link IncomingHeaders} to the calls
@@ -50,8 +46,7 @@ public final class LaneHeaderFilters {
         }
 
         @Override
-        protected void doFilterInternal(
-                HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+        protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
                 throws IOException, ServletException {
             try {
                 if (request.getAttribute(IncomingHeaders.ATTRIBUTE) == null) {
@@ -72,13 +67,10 @@ public final class LaneHeaderFilters {
         }
 
         private void admit(HttpServletRequest request) {
-            LaneHeader laneHeader =
-                    request.getHeader(LaneHeader.NAME) == null
-                            ? null
-                            : lanes.get()
-                                    .admit(Collections.list(request.getHeaders(LaneHeader.NAME)));
-            IncomingHeaders headers =
-                    new IncomingHeaders(laneHeader, request.getHeader(IncomingHeaders.FAILOVER));
+            LaneHeader laneHeader = request.getHeader(LaneHeader.NAME) == null
+                    ? null
+                    : lanes.get().admit(Collections.list(request.getHeaders(LaneHeader.NAME)));
+            IncomingHeaders headers = new IncomingHeaders(laneHeader, request.getHeader(IncomingHeaders.FAILOVER));
             request.setAttribute(IncomingHeaders.ATTRIBUTE, headers);
             ServerHttpObservationFilter.findObservationContext(request)
                     .ifPresent(it -> it.put(IncomingHeaders.class, headers));
@@ -113,21 +105,17 @@ public final class LaneHeaderFilters {
             if (serving != null && serving.getParent() == application) {
                 return chain.filter(exchange); // a separate management server inherits all filters
             }
-            return Mono.defer(() -> admit(exchange, chain))
-                    .onErrorResume(e -> refuse(exchange.getResponse(), e));
+            return Mono.defer(() -> admit(exchange, chain)).onErrorResume(e -> refuse(exchange.getResponse(), e));
         }
 
         private Mono<Void> admit(ServerWebExchange exchange, WebFilterChain chain) {
             HttpHeaders all = exchange.getRequest().getHeaders();
             List<String> laneHeaders = all.get(LaneHeader.NAME);
-            IncomingHeaders headers =
-                    new IncomingHeaders(
-                            laneHeaders == null ? null : lanes.admit(laneHeaders),
-                            all.getFirst(IncomingHeaders.FAILOVER));
+            IncomingHeaders headers = new IncomingHeaders(
+                    laneHeaders == null ? null : lanes.admit(laneHeaders), all.getFirst(IncomingHeaders.FAILOVER));
             ServerRequestObservationContext.findCurrent(exchange.getAttributes())
                     .ifPresent(it -> it.put(IncomingHeaders.class, headers));
-            return chain.filter(exchange)
-                    .contextWrite(it -> it.put(IncomingHeaders.class, headers));
+            return chain.filter(exchange).contextWrite(it -> it.put(IncomingHeaders.class, headers));
         }
 
         private static Mono<Void> refuse(ServerHttpResponse response, Throwable error) {

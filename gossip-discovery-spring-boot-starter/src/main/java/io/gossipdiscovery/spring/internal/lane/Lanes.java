@@ -16,17 +16,15 @@ import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.ServiceProperties;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.util.StringUtils;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.util.StringUtils;
 
 /** Decides which lane requests may enter, and which lane header a call has. Thread-safe. */
 public final class Lanes {
@@ -39,10 +37,7 @@ public final class Lanes {
     private final LaneBalancers balancers;
 
     public Lanes(
-            NodeLifecycle node,
-            ApplicationRouting routing,
-            GossipDiscoveryProperties properties,
-            String application) {
+            NodeLifecycle node, ApplicationRouting routing, GossipDiscoveryProperties properties, String application) {
         this.node = node;
         this.routing = routing;
         this.properties = properties;
@@ -62,28 +57,20 @@ public final class Lanes {
      * @throws LaneException if this application must not answer the request
      */
     LaneHeader admit(Collection<String> values) {
-        RunningNode running =
-                node.runningNode()
-                        .orElseThrow(
-                                () ->
-                                        LaneException.unavailable(
-                                                application
-                                                        + " is starting or stopping, and cannot check the header Gossip-Lane."));
-        LaneHeader laneHeader =
-                running.laneHeaders()
-                        .verify(String.join(",", values))
-                        .orElseThrow(
-                                () ->
-                                        LaneException.badRequest(
-                                                "The header Gossip-Lane is not valid. Create it with the command gossip lane, and with the present key of the cluster."));
-        if (laneHeader.services().isEmpty()
-                && !running.catalog().lanes().containsKey(laneHeader.lane())) {
+        RunningNode running = node.runningNode()
+                .orElseThrow(() -> LaneException.unavailable(
+                        application + " is starting or stopping, and cannot check the header Gossip-Lane."));
+        LaneHeader laneHeader = running.laneHeaders()
+                .verify(String.join(",", values))
+                .orElseThrow(
+                        () -> LaneException.badRequest(
+                                "The header Gossip-Lane is not valid. Create it with the command gossip lane, and with the present key of the cluster."));
+        if (laneHeader.services().isEmpty() && !running.catalog().lanes().containsKey(laneHeader.lane())) {
             throw LaneException.unavailable("The lane " + laneHeader.lane() + " has no instance.");
         }
-        Optional<String> named =
-                laneHeader.lane().equals(ownLane)
-                        ? Optional.empty()
-                        : ownServices(running).filter(laneHeader::names).findFirst();
+        Optional<String> named = laneHeader.lane().equals(ownLane)
+                ? Optional.empty()
+                : ownServices(running).filter(laneHeader::names).findFirst();
         if (named.isPresent()) {
             throw LaneException.unavailable(
                     "This request is for %s in the lane %s, but has reached an instance outside that lane. An ingress and a Service do not know lanes. Open the preview by its own link instead: see \"Share a link\" in the guide \"Preview a change\" (docs/guide/lanes.md)."
@@ -99,9 +86,7 @@ public final class Lanes {
     private Stream<String> ownServices(RunningNode running) {
         return Stream.of(
                         Stream.of(
-                                StringUtils.hasText(properties.serviceName())
-                                        ? properties.serviceName()
-                                        : application),
+                                StringUtils.hasText(properties.serviceName()) ? properties.serviceName() : application),
                         properties.services().stream().map(ServiceProperties::name),
                         running.registered().stream().map(Instance::service))
                 .flatMap(names -> names)
@@ -116,12 +101,10 @@ public final class Lanes {
      * @param onCall the values of the header on the outgoing request. They may be null or blank if
      *     the application copies headers from requests that lack them
      */
-    public @Nullable LaneHeader laneHeaderOf(
-            @Nullable Collection<String> onCall, IncomingHeaders incoming) {
-        LaneHeader given =
-                onCall != null && onCall.stream().anyMatch(StringUtils::hasText)
-                        ? LaneHeader.parse(String.join(",", onCall))
-                        : incoming.laneHeader;
+    public @Nullable LaneHeader laneHeaderOf(@Nullable Collection<String> onCall, IncomingHeaders incoming) {
+        LaneHeader given = onCall != null && onCall.stream().anyMatch(StringUtils::hasText)
+                ? LaneHeader.parse(String.join(",", onCall))
+                : incoming.laneHeader;
         if (ownLane == null || given != null && !given.lane().equals(ownLane)) {
             return given;
         }
@@ -131,12 +114,8 @@ public final class Lanes {
         services.addAll(given == null ? List.of() : given.services());
         return running.laneHeaders()
                 .create(ownLane, services)
-                .orElseThrow(
-                        () ->
-                                LaneException.unavailable(
-                                        "The lane "
-                                                + ownLane
-                                                + " has no key to sign its lane header."));
+                .orElseThrow(() ->
+                        LaneException.unavailable("The lane " + ownLane + " has no key to sign its lane header."));
     }
 
     /**
@@ -153,7 +132,9 @@ public final class Lanes {
                 || hasIdOfOne(instance, catalog.all(service))
                 || isAmong(instance, catalog.inLane(service, lane))
                 || isAmong(instance, catalog.all(service))
-                || routing.balancer(service).filter(it -> it.isFallback(instance)).isPresent();
+                || routing.balancer(service)
+                        .filter(it -> it.isFallback(instance))
+                        .isPresent();
     }
 
     /**
@@ -161,17 +142,10 @@ public final class Lanes {
      */
     private static boolean hasIdOfOne(ServiceInstance instance, List<CatalogEntry> entries) {
         String id =
-                instance.getMetadata() == null
-                        ? null
-                        : instance.getMetadata().get(RegistryMerger.ID_KEY);
+                instance.getMetadata() == null ? null : instance.getMetadata().get(RegistryMerger.ID_KEY);
         return id != null
                 && entries.stream()
-                        .anyMatch(
-                                it ->
-                                        id.equals(
-                                                it.instance()
-                                                        .metadata()
-                                                        .get(RegistryMerger.ID_KEY)));
+                        .anyMatch(it -> id.equals(it.instance().metadata().get(RegistryMerger.ID_KEY)));
     }
 
     static boolean isAmong(ServiceInstance instance, List<CatalogEntry> entries) {

@@ -4,7 +4,6 @@ import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryPrope
 
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.internal.properties.OldRegistryOptOutCheck;
-
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;

@@ -4,20 +4,17 @@ import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup.Scope;
-
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
 import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
 import org.springframework.cloud.loadbalancer.core.DiscoveryClientServiceInstanceListSupplier;
-
 import reactor.core.publisher.Mono;
-
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Answers a blocking lookup of one service with the instances that its balancer offers. Other
@@ -39,10 +36,9 @@ final class BalancerDiscoveryClient implements DiscoveryClient {
         this.client = client;
         this.lookup = lookup;
         name = lookup.service.service();
-        update =
-                merged.isPresent()
-                        ? () -> lookup.service.useMerged(merged.get().get())
-                        : () -> lookup.use(client.getInstances(name));
+        update = merged.isPresent()
+                ? () -> lookup.service.useMerged(merged.get().get())
+                : () -> lookup.use(client.getInstances(name));
         directUpdate = hasNoOtherRegistry(client) ? Mono.fromRunnable(update) : null;
         isStandard = merged.isPresent() || directUpdate != null;
     }
@@ -63,17 +59,13 @@ final class BalancerDiscoveryClient implements DiscoveryClient {
         }
         if (isStandard
                 && !lookup.hasStandardClient
-                && InstanceLookup.STACK.getCallerClass()
-                        == DiscoveryClientServiceInstanceListSupplier.class) {
+                && InstanceLookup.STACK.getCallerClass() == DiscoveryClientServiceInstanceListSupplier.class) {
             lookup.hasStandardClient = true;
         }
         Optional<Scope> ofRun = lookup.joinRun(directUpdate);
         update.run();
-        Scope scope =
-                ofRun.orElseGet(
-                        () ->
-                                lookup.widestScope(
-                                        () -> IncomingHeaders.current().isFailoverOf(name)));
+        Scope scope = ofRun.orElseGet(
+                () -> lookup.widestScope(() -> IncomingHeaders.current().isFailoverOf(name)));
         // A supplier may change the list, as it can with other registries.
         return new ArrayList<>(lookup.offer(scope));
     }

@@ -15,11 +15,6 @@ import io.gossipdiscovery.internal.report.history.HistoryEntry.Kind;
 import io.gossipdiscovery.spring.internal.discovery.HistoryMemberLookup;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.spi.LoggingEventBuilder;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +23,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * Connects the load balancer of one service to the node. It reports events such as ejections and
@@ -56,18 +54,16 @@ public final class BalancerNodeAdapter {
     /** The port checks that the node was last told about. */
     private volatile List<CheckRequest> wantedChecks = List.of();
 
-    public BalancerNodeAdapter(
-            NodeLifecycle node, ServiceBalancer instances, ConnectionCheck connection) {
+    public BalancerNodeAdapter(NodeLifecycle node, ServiceBalancer instances, ConnectionCheck connection) {
         this.node = node;
         this.service = instances.service();
         this.balancer = instances.balancer();
         this.ejections = instances.ejections;
-        this.named =
-                new PortCheckScheduler.NamedBalancer(
-                        service,
-                        this.balancer,
-                        (check, failure) -> checked(check, failure, instances, connection),
-                        instances::hasFallenBack);
+        this.named = new PortCheckScheduler.NamedBalancer(
+                service,
+                this.balancer,
+                (check, failure) -> checked(check, failure, instances, connection),
+                instances::hasFallenBack);
     }
 
     private boolean checked(
@@ -80,8 +76,7 @@ public final class BalancerNodeAdapter {
         // instance does not use TLS, a handshake would always fail, so test only the TCP
         // connection.
         boolean needsHandshake =
-                request.seen() == ConnectionFailure.TLS
-                        && !instances.isPlaintextAmongTls(request.target());
+                request.seen() == ConnectionFailure.TLS && !instances.isPlaintextAmongTls(request.target());
         Optional<ConnectionFailure> failure = Optional.of(request.seen());
         try {
             if (connectFailure != null) {
@@ -104,9 +99,7 @@ public final class BalancerNodeAdapter {
      */
     void update() {
         RunningNode running = node.runningNode().orElse(null);
-        if (running != null
-                && watchedBy.get() != running
-                && watchedBy.getAndSet(running) != running) {
+        if (running != null && watchedBy.get() != running && watchedBy.getAndSet(running) != running) {
             running.diagnostics().add(named);
         }
         List<CheckRequest> wanted = balancer.wantedChecks();
@@ -119,17 +112,14 @@ public final class BalancerNodeAdapter {
 
     private void add(BalancerEvent event, @Nullable RunningNode running) {
         Optional<CatalogEntry> entry = find(event.target());
-        String name =
-                entry.map(it -> it.instance().qualifiedService() + "/" + it.instance().id())
-                        .orElse(service);
-        LoggingEventBuilder line =
-                (event.kind() == BalancerEvent.Kind.OUTLIER_FOUND ? log.atWarn() : log.atInfo())
-                        .addKeyValue("instance", name);
+        String name = entry.map(it ->
+                        it.instance().qualifiedService() + "/" + it.instance().id())
+                .orElse(service);
+        LoggingEventBuilder line = (event.kind() == BalancerEvent.Kind.OUTLIER_FOUND ? log.atWarn() : log.atInfo())
+                .addKeyValue("instance", name);
         if (entry.isPresent()) {
-            line =
-                    line.addKeyValue(
-                            entry.get().site().isEmpty() ? "member" : "site",
-                            HistoryMemberLookup.where(entry.get()));
+            line = line.addKeyValue(
+                    entry.get().site().isEmpty() ? "member" : "site", HistoryMemberLookup.where(entry.get()));
         }
         switch (event.kind()) {
             case EJECTED -> {
@@ -158,13 +148,8 @@ public final class BalancerNodeAdapter {
                 }
             }
             case OUTLIER_CLEARED ->
-                    line.log(
-                            "{} at {} is no longer an outlier: {}",
-                            name,
-                            event.target(),
-                            event.text());
-            case FAILOVER_STARTED ->
-                    log.warn("Calls to {} leave this site: {}", service, event.text());
+                line.log("{} at {} is no longer an outlier: {}", name, event.target(), event.text());
+            case FAILOVER_STARTED -> log.warn("Calls to {} leave this site: {}", service, event.text());
             case FAILOVER_ENDED -> log.info("Calls to {} no longer leave this site", service);
         }
     }
@@ -184,8 +169,7 @@ public final class BalancerNodeAdapter {
      * case it has died. Unless the connection merely timed out, the failure is also reported to
      * that node. This lets a live node warn that it may have registered a wrong address.
      */
-    private static void ejected(
-            RunningNode running, CatalogEntry entry, ConnectionFailure failure) {
+    private static void ejected(RunningNode running, CatalogEntry entry, ConnectionFailure failure) {
         addToHistory(running, entry, Kind.EJECTED, failure.name());
         // Skip instances of other sites. For them, entry.node() is the node in this site that
         // imported the instance, and that node is not involved in the call.
@@ -197,8 +181,7 @@ public final class BalancerNodeAdapter {
         }
     }
 
-    private static void addToHistory(
-            RunningNode running, CatalogEntry entry, Kind kind, String detail) {
+    private static void addToHistory(RunningNode running, CatalogEntry entry, Kind kind, String detail) {
         Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
         HistoryMemberLookup.of(running, entry)
                 .map(member -> new HistoryEntry(now, kind, member).withDetail(detail))
@@ -214,10 +197,8 @@ public final class BalancerNodeAdapter {
         if (nowNanos - last >= PROBE_INTERVAL_NANOS && probedNanos.compareAndSet(last, nowNanos)) {
             find(target)
                     .filter(entry -> entry.site().isEmpty())
-                    .ifPresent(
-                            entry ->
-                                    node.runningNode()
-                                            .ifPresent(it -> it.checkNow(entry.node().address())));
+                    .ifPresent(entry -> node.runningNode()
+                            .ifPresent(it -> it.checkNow(entry.node().address())));
         }
     }
 

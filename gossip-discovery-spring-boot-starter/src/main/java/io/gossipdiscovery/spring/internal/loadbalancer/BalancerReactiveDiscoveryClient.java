@@ -4,19 +4,16 @@ import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
 import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup.Scope;
-
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
 import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryClient;
 import org.springframework.cloud.loadbalancer.core.DiscoveryClientServiceInstanceListSupplier;
-
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-
-import java.util.List;
-import java.util.Optional;
 
 /** The reactive counterpart of {@link BalancerDiscoveryClient}. */
 final class BalancerReactiveDiscoveryClient implements ReactiveDiscoveryClient {
@@ -35,23 +32,18 @@ final class BalancerReactiveDiscoveryClient implements ReactiveDiscoveryClient {
         this.client = client;
         this.lookup = lookup;
         name = lookup.service.service();
-        update =
-                merged.isPresent()
-                        ? merged.get().doOnNext(lookup.service::useMerged).then()
-                        : Mono.defer(() -> client.getInstances(name).collectList())
-                                .doOnNext(lookup::use)
-                                .then();
-        List<ReactiveDiscoveryClient> members =
-                client.getClass() == ReactiveCompositeDiscoveryClient.class
-                        ? ((ReactiveCompositeDiscoveryClient) client).getDiscoveryClients()
-                        : List.of();
-        directUpdate =
-                InstanceLookup.hasOnly(
-                                members,
-                                GossipReactiveDiscoveryClient.class,
-                                SimpleReactiveDiscoveryClient.class)
-                        ? updateFromCatalog(members)
-                        : null;
+        update = merged.isPresent()
+                ? merged.get().doOnNext(lookup.service::useMerged).then()
+                : Mono.defer(() -> client.getInstances(name).collectList())
+                        .doOnNext(lookup::use)
+                        .then();
+        List<ReactiveDiscoveryClient> members = client.getClass() == ReactiveCompositeDiscoveryClient.class
+                ? ((ReactiveCompositeDiscoveryClient) client).getDiscoveryClients()
+                : List.of();
+        directUpdate = InstanceLookup.hasOnly(
+                        members, GossipReactiveDiscoveryClient.class, SimpleReactiveDiscoveryClient.class)
+                ? updateFromCatalog(members)
+                : null;
         isStandard = merged.isPresent() || directUpdate != null;
     }
 
@@ -68,8 +60,7 @@ final class BalancerReactiveDiscoveryClient implements ReactiveDiscoveryClient {
     }
 
     private boolean useCatalog() {
-        return lookup.node.isCatalogReady(name)
-                && lookup.service.useGossip(lookup.node.awaitCatalog(name));
+        return lookup.node.isCatalogReady(name) && lookup.service.useGossip(lookup.node.awaitCatalog(name));
     }
 
     @Override
@@ -80,20 +71,12 @@ final class BalancerReactiveDiscoveryClient implements ReactiveDiscoveryClient {
         }
         if (isStandard
                 && !lookup.hasStandardClient
-                && InstanceLookup.STACK.getCallerClass()
-                        == DiscoveryClientServiceInstanceListSupplier.class) {
+                && InstanceLookup.STACK.getCallerClass() == DiscoveryClientServiceInstanceListSupplier.class) {
             lookup.hasStandardClient = true;
         }
         Optional<Scope> ofRun = lookup.joinRun(directUpdate);
-        return Flux.deferContextual(
-                context ->
-                        offer(
-                                ofRun.orElseGet(
-                                        () ->
-                                                lookup.widestScope(
-                                                        () ->
-                                                                IncomingHeaders.current(context)
-                                                                        .isFailoverOf(name)))));
+        return Flux.deferContextual(context -> offer(ofRun.orElseGet(
+                () -> lookup.widestScope(() -> IncomingHeaders.current(context).isFailoverOf(name)))));
     }
 
     private Flux<ServiceInstance> offer(Scope scope) {

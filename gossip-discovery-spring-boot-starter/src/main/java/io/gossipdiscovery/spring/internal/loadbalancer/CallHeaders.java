@@ -5,7 +5,12 @@ import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 import io.gossipdiscovery.spring.internal.lane.Lanes;
 import io.gossipdiscovery.spring.internal.loadbalancer.GatewayAttempts.Attempt;
-
+import java.net.URI;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerRequestTransformer;
@@ -16,15 +21,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpRequest;
 import org.springframework.http.client.support.HttpRequestWrapper;
 import org.springframework.web.reactive.function.client.ClientRequest;
-
 import reactor.util.context.ContextView;
-
-import java.net.URI;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 
 /**
  * Reads and writes the two headers that this library adds to calls.
@@ -47,16 +44,14 @@ public final class CallHeaders {
     /** Returns whether a gateway forwards a call that has already failed over from another site. */
     static boolean isFailover(Request<?> request, String service) {
         HttpHeaders headers = headersOf(request);
-        return headers != null
-                && service.equalsIgnoreCase(headers.getFirst(IncomingHeaders.FAILOVER));
+        return headers != null && service.equalsIgnoreCase(headers.getFirst(IncomingHeaders.FAILOVER));
     }
 
     /**
      * Returns the lane header of a call. A gateway's own filters may have removed the incoming
      * header.
      */
-    static @Nullable LaneHeader laneHeaderOf(
-            Lanes lanes, Request<?> request, IncomingHeaders incoming) {
+    static @Nullable LaneHeader laneHeaderOf(Lanes lanes, Request<?> request, IncomingHeaders incoming) {
         HttpHeaders headers = headersOf(request);
         return lanes.laneHeaderOf(
                 headers == null ? null : headers.get(LaneHeader.NAME),
@@ -75,9 +70,7 @@ public final class CallHeaders {
      * @param laneHeaders the values of {@code Gossip-Lane} that the call has so far
      */
     Map<String, List<String>> changes(
-            @Nullable ServiceInstance instance,
-            @Nullable Collection<String> laneHeaders,
-            IncomingHeaders incoming) {
+            @Nullable ServiceInstance instance, @Nullable Collection<String> laneHeaders, IncomingHeaders incoming) {
         LaneHeader laneHeader = lanes.laneHeaderOf(laneHeaders, incoming);
         boolean isRemote = instance != null && ServiceInstances.isRemote(instance);
         if (laneHeader == null && laneHeaders == null && !isRemote) {
@@ -86,15 +79,12 @@ public final class CallHeaders {
         Map<String, List<String>> changes = new HashMap<>();
         changes.put(
                 LaneHeader.NAME,
-                laneHeader != null
-                                && instance != null
-                                && lanes.mayReceiveLaneHeader(instance, laneHeader.lane())
+                laneHeader != null && instance != null && lanes.mayReceiveLaneHeader(instance, laneHeader.lane())
                         ? List.of(laneHeader.header())
                         : List.of());
         if (isRemote) {
             changes.put(
-                    IncomingHeaders.FAILOVER,
-                    List.of(ServiceInstances.plainService(Objects.requireNonNull(instance))));
+                    IncomingHeaders.FAILOVER, List.of(ServiceInstances.plainService(Objects.requireNonNull(instance))));
         }
         return changes;
     }
@@ -106,14 +96,10 @@ public final class CallHeaders {
     HttpHeaders ofGateway(HttpHeaders headers, Map<String, Object> attributes) {
         Attempt latest = GatewayAttempts.latest(attributes);
         URI url = GatewayAttempts.urlIn(attributes);
-        boolean isBalanced =
-                latest != null
-                        && (ServiceInstances.isRemote(latest.instance())
-                                || url != null && GatewayAttempts.to(url, attributes) != null);
-        return changed(
-                headers,
-                isBalanced ? Objects.requireNonNull(latest).instance() : null,
-                IncomingHeaders.NONE);
+        boolean isBalanced = latest != null
+                && (ServiceInstances.isRemote(latest.instance())
+                        || url != null && GatewayAttempts.to(url, attributes) != null);
+        return changed(headers, isBalanced ? Objects.requireNonNull(latest).instance() : null, IncomingHeaders.NONE);
     }
 
     /** Returns the headers for a gateway's retry, which are the same object if nothing changes. */
@@ -121,20 +107,17 @@ public final class CallHeaders {
         return changed(headers, instance, IncomingHeaders.NONE);
     }
 
-    private HttpHeaders changed(
-            HttpHeaders headers, @Nullable ServiceInstance instance, IncomingHeaders incoming) {
-        Map<String, List<String>> changes =
-                changes(instance, headers.get(LaneHeader.NAME), incoming);
+    private HttpHeaders changed(HttpHeaders headers, @Nullable ServiceInstance instance, IncomingHeaders incoming) {
+        Map<String, List<String>> changes = changes(instance, headers.get(LaneHeader.NAME), incoming);
         if (changes.isEmpty()) {
             return headers;
         }
         HttpHeaders copy = new HttpHeaders();
         headers.forEach(copy::addAll);
-        changes.forEach(
-                (name, values) -> {
-                    copy.remove(name);
-                    values.forEach(it -> copy.add(name, it));
-                });
+        changes.forEach((name, values) -> {
+            copy.remove(name);
+            values.forEach(it -> copy.add(name, it));
+        });
         return copy;
     }
 
@@ -147,8 +130,7 @@ public final class CallHeaders {
         }
 
         @Override
-        public HttpRequest transformRequest(
-                HttpRequest request, @Nullable ServiceInstance instance) {
+        public HttpRequest transformRequest(HttpRequest request, @Nullable ServiceInstance instance) {
             HttpHeaders original = request.getHeaders();
             HttpHeaders headers = writer.changed(original, instance, IncomingHeaders.current());
             if (headers == original) {
@@ -177,9 +159,7 @@ public final class CallHeaders {
          */
         ClientRequest withLaneHeader(ClientRequest request, ContextView context) {
             LaneHeader laneHeader =
-                    writer.lanes.laneHeaderOf(
-                            request.headers().get(LaneHeader.NAME),
-                            IncomingHeaders.current(context));
+                    writer.lanes.laneHeaderOf(request.headers().get(LaneHeader.NAME), IncomingHeaders.current(context));
             return laneHeader == null
                     ? request
                     : ClientRequest.from(request)
@@ -195,11 +175,10 @@ public final class CallHeaders {
                 return request;
             }
             return ClientRequest.from(request)
-                    .headers(
-                            it -> {
-                                it.clear();
-                                headers.forEach(it::addAll);
-                            })
+                    .headers(it -> {
+                        it.clear();
+                        headers.forEach(it::addAll);
+                    })
                     .build();
         }
     }

@@ -11,7 +11,8 @@ import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 import io.gossipdiscovery.spring.internal.lane.Lanes;
-
+import java.net.URI;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
@@ -28,18 +29,13 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.servlet.function.ServerResponse;
 
-import java.net.URI;
-import java.util.Objects;
-
 /**
  * Tells the {@link Balancer} of one service when each call starts and how it ends. Runs on the
  * threads that make the calls, and never blocks them.
  */
 public final class CallReporter implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
-    private static final boolean HAS_WEB_MVC =
-            ClassUtils.isPresent(
-                    "org.springframework.web.servlet.function.ServerResponse",
-                    CallReporter.class.getClassLoader());
+    private static final boolean HAS_WEB_MVC = ClassUtils.isPresent(
+            "org.springframework.web.servlet.function.ServerResponse", CallReporter.class.getClassLoader());
 
     private final InstanceLookup lookup;
     private final ServiceBalancer service;
@@ -96,10 +92,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         this.service = lookup.service;
         this.balancer = service.balancer();
         this.log = log;
-        this.clientRetry =
-                clientRetry != null && clientRetry.appliesTo(service.service())
-                        ? clientRetry
-                        : null;
+        this.clientRetry = clientRetry != null && clientRetry.appliesTo(service.service()) ? clientRetry : null;
         this.loadBalancers = loadBalancers;
     }
 
@@ -118,15 +111,11 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
      * service.
      */
     private Balancer<ServiceInstance> balancerOf(@Nullable LaneHeader laneHeader) {
-        return laneHeader == null
-                ? balancer
-                : lanes.balancers().recorderOf(service.service(), laneHeader);
+        return laneHeader == null ? balancer : lanes.balancers().recorderOf(service.service(), laneHeader);
     }
 
     private @Nullable LaneHeader laneHeaderOf(@Nullable Request<?> request) {
-        return request == null
-                ? null
-                : CallHeaders.laneHeaderOf(lanes, request, IncomingHeaders.current());
+        return request == null ? null : CallHeaders.laneHeaderOf(lanes, request, IncomingHeaders.current());
     }
 
     @Override
@@ -139,8 +128,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
     public void onStart(Request<Object> request) {}
 
     @Override
-    public void onStartRequest(
-            Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
+    public void onStartRequest(Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
         // Check for null, because Feign with Spring Retry reports a start even if no instance was
         // found.
         ServiceInstance instance = chosen == null ? null : chosen.getServer();
@@ -158,9 +146,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         Target target = ServiceBalancer.targetOf(instance);
         Origin origin = new Origin(log.catalog(), routingOf(request, target));
         GatewayAttempts.add(
-                new GatewayAttempts.Attempt(
-                        service.service(), loadBalancers, this, request, instance, origin),
-                target);
+                new GatewayAttempts.Attempt(service.service(), loadBalancers, this, request, instance, origin), target);
         if (isWebSocket(request)) {
             // Do not track a WebSocket as a call: it lasts until the user disconnects, and the
             // gateway does not report whether it could connect. Open a test connection to the
@@ -256,8 +242,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         if (failure == null || isFromRedirect) {
             Outcome outcome = ClientExceptions.outcomeOf(exception);
             boolean isCancelled =
-                    outcome == Outcome.TIMEOUT
-                            && !ClientExceptions.isReadTimeout(exception, called, isGateway);
+                    outcome == Outcome.TIMEOUT && !ClientExceptions.isReadTimeout(exception, called, isGateway);
             end(call, isCancelled ? Outcome.CANCELLED : outcome);
             return;
         }
@@ -269,8 +254,8 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         }
     }
 
-    @Nullable Retry retryAfter(
-            Throwable exception, ServiceInstance called, boolean isGateway, Origin origin) {
+    @Nullable
+    Retry retryAfter(Throwable exception, ServiceInstance called, boolean isGateway, Origin origin) {
         RetryRouting routing = origin.routing;
         return routing == null
                 ? null

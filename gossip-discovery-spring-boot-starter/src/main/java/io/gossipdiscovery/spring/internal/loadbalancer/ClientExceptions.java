@@ -2,14 +2,6 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
-
-import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.core.NestedExceptionUtils;
-import org.springframework.util.ClassUtils;
-import org.springframework.web.client.RestClientResponseException;
-import org.springframework.web.reactive.function.client.WebClientRequestException;
-import org.springframework.web.reactive.function.client.WebClientResponseException;
-
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -31,8 +23,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
-
 import javax.net.ssl.SSLException;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.client.RestClientResponseException;
+import org.springframework.web.reactive.function.client.WebClientRequestException;
+import org.springframework.web.reactive.function.client.WebClientResponseException;
 
 /**
  * Classifies the exceptions of HTTP clients. It looks only at types and stack frames, because the
@@ -47,39 +44,30 @@ final class ClientExceptions {
     private static final int MAX_CAUSES = 8;
 
     /** What HTTP clients throw if a connection closes before the response arrives. */
-    private static final Set<String> CLOSED_WITHOUT_RESPONSE =
-            Set.of(
-                    "NoHttpResponseException",
-                    "ConnectionClosedException",
-                    "RequestNotExecutedException",
-                    "PrematureCloseException",
-                    "NativeIoException");
+    private static final Set<String> CLOSED_WITHOUT_RESPONSE = Set.of(
+            "NoHttpResponseException",
+            "ConnectionClosedException",
+            "RequestNotExecutedException",
+            "PrematureCloseException",
+            "NativeIoException");
 
     /**
      * The exceptions with which Tomcat, Jetty, Spring MVC and Reactor Netty report that the client
      * of an incoming request has disconnected.
      */
     private static final Set<String> HUNG_UP =
-            Set.of(
-                    "ClientAbortException",
-                    "EofException",
-                    "AsyncRequestNotUsableException",
-                    "AbortedException");
+            Set.of("ClientAbortException", "EofException", "AsyncRequestNotUsableException", "AbortedException");
 
     /** What Apache's client and Reactor Netty throw if their own pool has no free connection. */
-    private static final Set<String> POOL_EXHAUSTED =
-            Set.of(
-                    "ConnectionRequestTimeoutException",
-                    "PoolAcquireTimeoutException",
-                    "PoolAcquirePendingLimitException");
+    private static final Set<String> POOL_EXHAUSTED = Set.of(
+            "ConnectionRequestTimeoutException", "PoolAcquireTimeoutException", "PoolAcquirePendingLimitException");
 
     /** The streams in which Tomcat, Jetty and Undertow deliver the body of a request. */
-    private static final Set<String> REQUEST_BODIES =
-            Set.of(
-                    "org.apache.catalina.connector.CoyoteInputStream",
-                    "org.eclipse.jetty.ee10.servlet.HttpInput",
-                    "org.eclipse.jetty.ee11.servlet.HttpInput",
-                    "io.undertow.servlet.spec.ServletInputStreamImpl");
+    private static final Set<String> REQUEST_BODIES = Set.of(
+            "org.apache.catalina.connector.CoyoteInputStream",
+            "org.eclipse.jetty.ee10.servlet.HttpInput",
+            "org.eclipse.jetty.ee11.servlet.HttpInput",
+            "io.undertow.servlet.spec.ServletInputStreamImpl");
 
     /** The methods of the JDK in which a socket connects. */
     private static final Set<String> CONNECTING = Set.of("connect", "connect0", "finishConnect");
@@ -91,10 +79,9 @@ final class ClientExceptions {
     private static final String CONNECTION_CLASSES =
             "(sun\\.nio\\.ch|jdk\\.internal\\.net\\.http|reactor\\.netty)\\..*";
 
-    private static final boolean HAS_WEB_CLIENT =
-            ClassUtils.isPresent(
-                    "org.springframework.web.reactive.function.client.WebClientRequestException",
-                    ClientExceptions.class.getClassLoader());
+    private static final boolean HAS_WEB_CLIENT = ClassUtils.isPresent(
+            "org.springframework.web.reactive.function.client.WebClientRequestException",
+            ClientExceptions.class.getClassLoader());
 
     private ClientExceptions() {}
 
@@ -104,8 +91,7 @@ final class ClientExceptions {
      */
     static Outcome outcomeOf(Throwable exception) {
         List<Throwable> causes = causes(exception);
-        if (hasHungUp(exception)
-                || causes.stream().anyMatch(it -> POOL_EXHAUSTED.contains(name(it)))) {
+        if (hasHungUp(exception) || causes.stream().anyMatch(it -> POOL_EXHAUSTED.contains(name(it)))) {
             return Outcome.ABANDONED;
         }
         if (exception instanceof RestClientResponseException answer) {
@@ -117,9 +103,7 @@ final class ClientExceptions {
         if (causes.stream().anyMatch(ClientExceptions::hasStoppedWaiting)) {
             return Outcome.TIMEOUT;
         }
-        return causes.stream().anyMatch(ClientExceptions::isFromTransport)
-                ? Outcome.ERROR
-                : Outcome.ABANDONED;
+        return causes.stream().anyMatch(ClientExceptions::isFromTransport) ? Outcome.ERROR : Outcome.ABANDONED;
     }
 
     /** Returns whether the client's own timeout has ended the call, rather than a cancellation. */
@@ -139,10 +123,8 @@ final class ClientExceptions {
         return root.getClass() == IOException.class
                         && Arrays.stream(root.getStackTrace())
                                 .limit(1)
-                                .noneMatch(
-                                        frame -> frame.getClassName().matches(CONNECTION_CLASSES))
-                || causes(exception).stream()
-                        .anyMatch(it -> isThrownIn(it, "HttpResponseInputStream"));
+                                .noneMatch(frame -> frame.getClassName().matches(CONNECTION_CLASSES))
+                || causes(exception).stream().anyMatch(it -> isThrownIn(it, "HttpResponseInputStream"));
     }
 
     /**
@@ -150,19 +132,15 @@ final class ClientExceptions {
      * Their servers throw the same exceptions for an aborted upload, so the result is valid only
      * for a request without a body.
      */
-    static boolean isClosedWhileSending(
-            Throwable exception, ServiceInstance called, boolean isGateway) {
+    static boolean isClosedWhileSending(Throwable exception, ServiceInstance called, boolean isGateway) {
         List<Throwable> causes = causes(exception);
         return isAbout(called, exception, isGateway)
                 && causes.stream().noneMatch(ClientExceptions::hasStoppedWaiting)
-                && causes.stream()
-                        .anyMatch(
-                                it -> name(it).matches("(Aborted|Eof|AsynchronousClose)Exception"));
+                && causes.stream().anyMatch(it -> name(it).matches("(Aborted|Eof|AsynchronousClose)Exception"));
     }
 
     private static boolean isFromTransport(Throwable cause) {
-        return cause instanceof IOException
-                || HAS_WEB_CLIENT && cause instanceof WebClientRequestException;
+        return cause instanceof IOException || HAS_WEB_CLIENT && cause instanceof WebClientRequestException;
     }
 
     /**
@@ -171,11 +149,8 @@ final class ClientExceptions {
      *
      * @param isGateway whether the request is a gateway's, whose client may wrap the exception
      */
-    static Optional<ConnectionFailure> failureOf(
-            Throwable exception, ServiceInstance called, boolean isGateway) {
-        return isAbout(called, exception, isGateway) && !hasHungUp(exception)
-                ? failureOf(exception)
-                : Optional.empty();
+    static Optional<ConnectionFailure> failureOf(Throwable exception, ServiceInstance called, boolean isGateway) {
+        return isAbout(called, exception, isGateway) && !hasHungUp(exception) ? failureOf(exception) : Optional.empty();
     }
 
     /** Classifies an exception that is known to come from the connection to the instance. */
@@ -185,10 +160,7 @@ final class ClientExceptions {
             return Optional.of(ConnectionFailure.TIMED_OUT);
         }
         if (causes.stream()
-                .anyMatch(
-                        it ->
-                                it instanceof UnknownHostException
-                                        || it instanceof UnresolvedAddressException)) {
+                .anyMatch(it -> it instanceof UnknownHostException || it instanceof UnresolvedAddressException)) {
             return Optional.of(ConnectionFailure.UNKNOWN_HOST);
         }
         if (causes.stream().anyMatch(ClientExceptions::isRefused)) {
@@ -212,19 +184,13 @@ final class ClientExceptions {
     private static boolean isAbout(ServiceInstance called, Throwable exception, boolean isGateway) {
         if (HAS_WEB_CLIENT && exception instanceof WebClientRequestException request) {
             String address = "//" + called.getHost() + ":" + called.getPort();
-            return request.getUri()
-                    .toString()
-                    .toLowerCase(Locale.ROOT)
-                    .contains(address.toLowerCase(Locale.ROOT));
+            return request.getUri().toString().toLowerCase(Locale.ROOT).contains(address.toLowerCase(Locale.ROOT));
         }
-        return isGateway
-                || exception instanceof IOException
-                || exception instanceof UncheckedIOException;
+        return isGateway || exception instanceof IOException || exception instanceof UncheckedIOException;
     }
 
     private static boolean hasHungUp(Throwable exception) {
-        return causes(exception).stream()
-                .anyMatch(it -> HUNG_UP.contains(name(it)) || isFromReadingTheRequest(it));
+        return causes(exception).stream().anyMatch(it -> HUNG_UP.contains(name(it)) || isFromReadingTheRequest(it));
     }
 
     /**
@@ -245,8 +211,7 @@ final class ClientExceptions {
                 || name(cause).equals("ConnectTimeoutException")
                 || cause instanceof SocketTimeoutException
                         && (isFromConnecting(cause)
-                                || isThrownIn(
-                                        cause, "org.eclipse.jetty.io.ManagedSelector$Connect"));
+                                || isThrownIn(cause, "org.eclipse.jetty.io.ManagedSelector$Connect"));
     }
 
     /**
@@ -262,10 +227,7 @@ final class ClientExceptions {
     private static boolean isFromConnecting(Throwable cause) {
         return Arrays.stream(cause.getStackTrace())
                 .takeWhile(frame -> "java.base".equals(frame.getModuleName()))
-                .filter(
-                        frame ->
-                                frame.getClassName()
-                                        .matches("java\\.net\\.Socket|sun\\.nio\\.ch\\..*"))
+                .filter(frame -> frame.getClassName().matches("java\\.net\\.Socket|sun\\.nio\\.ch\\..*"))
                 .anyMatch(frame -> CONNECTING.contains(frame.getMethodName()));
     }
 

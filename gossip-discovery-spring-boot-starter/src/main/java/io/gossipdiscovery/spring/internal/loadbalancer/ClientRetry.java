@@ -1,10 +1,5 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.client.ServiceInstance;
-
-import reactor.core.publisher.Mono;
-
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +7,9 @@ import java.util.WeakHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import reactor.core.publisher.Mono;
 
 /**
  * Retries a GET, HEAD or OPTIONS request of an HTTP client once, as {@link Retry} allows.
@@ -27,8 +25,7 @@ public final class ClientRetry {
     /** The retry for which this thread is about to choose an instance. */
     private static final ThreadLocal<@Nullable Retry> CURRENT = new ThreadLocal<>();
 
-    private final Map<Throwable, @Nullable Retry> allowed =
-            Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<Throwable, @Nullable Retry> allowed = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final Predicate<String> services;
 
@@ -101,8 +98,7 @@ public final class ClientRetry {
      * inner call must not cause a retry of the outer call, so each exception is removed from {@link
      * #allowed} before it is rethrown.
      */
-    <T, E extends Exception> T send(boolean mayRepeat, Attempt<T, E> first, Attempt<T, E> second)
-            throws E {
+    <T, E extends Exception> T send(boolean mayRepeat, Attempt<T, E> first, Attempt<T, E> second) throws E {
         try {
             return first.run();
         } catch (Exception e) {
@@ -128,14 +124,11 @@ public final class ClientRetry {
      * @param attempt sends the request once. Its argument is null for the first attempt
      */
     <T> Mono<T> send(boolean mayRepeat, Function<@Nullable Retry, Mono<T>> attempt) {
-        return attempt.apply(null)
-                .onErrorResume(
-                        e -> {
-                            Retry retry = allowed.remove(e);
-                            return retry == null || !mayRepeat
-                                    ? Mono.error(e)
-                                    : send(false, none -> attempt.apply(retry))
-                                            .onErrorMap(AbandonedException.class, abandoned -> e);
-                        });
+        return attempt.apply(null).onErrorResume(e -> {
+            Retry retry = allowed.remove(e);
+            return retry == null || !mayRepeat
+                    ? Mono.error(e)
+                    : send(false, none -> attempt.apply(retry)).onErrorMap(AbandonedException.class, abandoned -> e);
+        });
     }
 }

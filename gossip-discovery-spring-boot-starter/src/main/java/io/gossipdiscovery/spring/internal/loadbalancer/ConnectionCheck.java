@@ -2,19 +2,16 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.transport.TcpProbe;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.boot.ssl.SslBundles;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.security.NoSuchAlgorithmException;
-
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ssl.SslBundles;
 
 /**
  * Adds a TLS handshake to the node's check of a port, to find out whether an instance is to blame
@@ -64,13 +61,10 @@ public final class ConnectionCheck {
     private static boolean handshakeSucceeds(Target address, SSLContext context) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(
-                    new InetSocketAddress(address.host(), address.port()),
-                    (int) TcpProbe.USUAL_TIMEOUT.toMillis());
+                    new InetSocketAddress(address.host(), address.port()), (int) TcpProbe.USUAL_TIMEOUT.toMillis());
             socket.setSoTimeout(HANDSHAKE_MILLIS);
             try (SSLSocket tls =
-                    (SSLSocket)
-                            context.getSocketFactory()
-                                    .createSocket(socket, address.host(), address.port(), true)) {
+                    (SSLSocket) context.getSocketFactory().createSocket(socket, address.host(), address.port(), true)) {
                 SSLParameters parameters = tls.getSSLParameters();
                 parameters.setEndpointIdentificationAlgorithm("HTTPS");
                 tls.setSSLParameters(parameters);

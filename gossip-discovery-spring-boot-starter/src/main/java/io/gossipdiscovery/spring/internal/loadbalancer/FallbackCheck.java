@@ -8,19 +8,17 @@ import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
-
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
-
-import java.time.Duration;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Opens one connection to the fallback of each called service, so that a wrong one is found while
@@ -46,8 +44,7 @@ public final class FallbackCheck implements AutoCloseable {
     private final Set<String> started = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService timer = DaemonThreads.named("gossip-fallback-check");
 
-    public FallbackCheck(
-            NodeLifecycle node, ObjectProvider<DiscoveryClient> clients, Duration pause) {
+    public FallbackCheck(NodeLifecycle node, ObjectProvider<DiscoveryClient> clients, Duration pause) {
         this.node = node;
         this.clients = clients;
         this.pause = pause;
@@ -67,20 +64,14 @@ public final class FallbackCheck implements AutoCloseable {
 
     private void check(String service, ServiceInstance fallback, int attempt) {
         if (isKnownElsewhere(service)) {
-            node.runningNode()
-                    .ifPresent(it -> it.diagnostics().setFallbackUnreachable(service, false));
+            node.runningNode().ifPresent(it -> it.diagnostics().setFallbackUnreachable(service, false));
             return;
         }
         Result result =
-                TcpProbe.of(
-                        fallback.getHost(),
-                        fallback.getPort(),
-                        fallback.isSecure(),
-                        PortCheckScheduler.TIMEOUT);
+                TcpProbe.of(fallback.getHost(), fallback.getPort(), fallback.isSecure(), PortCheckScheduler.TIMEOUT);
         boolean hasFailed = result == Result.REFUSED || result == Result.NO_REPLY;
         if (attempt >= ATTEMPTS) {
-            node.runningNode()
-                    .ifPresent(it -> it.diagnostics().setFallbackUnreachable(service, hasFailed));
+            node.runningNode().ifPresent(it -> it.diagnostics().setFallbackUnreachable(service, hasFailed));
         }
         if (hasFailed && attempt == ATTEMPTS) {
             log.warn(
@@ -91,18 +82,14 @@ public final class FallbackCheck implements AutoCloseable {
         }
         if (hasFailed) {
             long nanos = pause.toNanos() * (attempt < ATTEMPTS ? 1 : LATER_PAUSES);
-            timer.schedule(
-                    () -> check(service, fallback, attempt + 1), nanos, TimeUnit.NANOSECONDS);
+            timer.schedule(() -> check(service, fallback, attempt + 1), nanos, TimeUnit.NANOSECONDS);
         }
     }
 
     /** Another registry or a list of fixed addresses would take the place of the fallback. */
     private boolean isKnownElsewhere(String service) {
         return clients.stream()
-                .filter(
-                        it ->
-                                !(it instanceof GossipDiscoveryClient
-                                        || it instanceof CompositeDiscoveryClient))
+                .filter(it -> !(it instanceof GossipDiscoveryClient || it instanceof CompositeDiscoveryClient))
                 .anyMatch(it -> !it.getInstances(service).isEmpty());
     }
 

@@ -1,17 +1,14 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import feign.Request;
-
 import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
 import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
-
-import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.openfeign.loadbalancer.LoadBalancerFeignRequestTransformer;
-
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.openfeign.loadbalancer.LoadBalancerFeignRequestTransformer;
 
 /** Writes the {@link CallHeaders} of Feign. */
 public final class FeignCallHeaders implements LoadBalancerFeignRequestTransformer {
@@ -25,10 +22,7 @@ public final class FeignCallHeaders implements LoadBalancerFeignRequestTransform
     @Override
     public Request transformRequest(Request request, ServiceInstance instance) {
         Map<String, List<String>> changes =
-                writer.changes(
-                        instance,
-                        request.headers().get(LaneHeader.NAME),
-                        IncomingHeaders.current());
+                writer.changes(instance, request.headers().get(LaneHeader.NAME), IncomingHeaders.current());
         if (changes.isEmpty()) {
             return request;
         }

@@ -1,17 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.internal.balancer.Target;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.loadbalancer.Request;
-import org.springframework.cloud.client.loadbalancer.RequestData;
-import org.springframework.cloud.client.loadbalancer.RequestDataContext;
-import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
-import org.springframework.http.HttpHeaders;
-
-import reactor.core.publisher.Mono;
-
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +8,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.client.loadbalancer.RequestDataContext;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import org.springframework.http.HttpHeaders;
+import reactor.core.publisher.Mono;
 
 /**
  * Records the load balancer's choices in the attributes of a gateway request, so that a retry knows
@@ -34,10 +31,9 @@ final class GatewayAttempts {
      * The request attributes in which the WebFlux and WebMVC gateways store the instance's URL.
      * They are spelled out, because the gateway classes may be missing.
      */
-    private static final List<String> URL_ATTRIBUTES =
-            List.of(
-                    "org.springframework.cloud.gateway.support.ServerWebExchangeUtils.gatewayRequestUrl",
-                    "GatewayServerMvc.gatewayRequestUrl");
+    private static final List<String> URL_ATTRIBUTES = List.of(
+            "org.springframework.cloud.gateway.support.ServerWebExchangeUtils.gatewayRequestUrl",
+            "GatewayServerMvc.gatewayRequestUrl");
 
     /** The gateway on WebMVC sets this attribute before it chooses, and the URL only afterwards. */
     private static final String MVC_ORIGINAL_URL = "GatewayServerMvc.gatewayOriginalRequestUrl";
@@ -60,7 +56,8 @@ final class GatewayAttempts {
          * Returns the retry that a failure allows. Returns null if it allows none, or if a filter
          * has written this instance's address into a header.
          */
-        @Nullable Retry retryAfter(Throwable exception, HttpHeaders headers) {
+        @Nullable
+        Retry retryAfter(Throwable exception, HttpHeaders headers) {
             Predicate<String> hasAddress =
                     Pattern.compile(Pattern.quote(address()) + "\\b").asPredicate();
             return headers.headerSet().stream().map(Object::toString).anyMatch(hasAddress)
@@ -117,9 +114,7 @@ final class GatewayAttempts {
     static List<Target> tried(Request<?> request) {
         RequestData data = dataOf(request);
         Map<String, Object> attributes = data == null ? null : data.getAttributes();
-        return attributes != null && attributes.get(ATTRIBUTE) instanceof History history
-                ? history.targets
-                : List.of();
+        return attributes != null && attributes.get(ATTRIBUTE) instanceof History history ? history.targets : List.of();
     }
 
     /** Returns the latest attempt, or null if the route has no load balancer. */
@@ -134,9 +129,7 @@ final class GatewayAttempts {
      */
     static @Nullable Attempt to(URI url, Map<String, Object> attributes) {
         Attempt latest = latest(attributes);
-        return latest != null && latest.address().equalsIgnoreCase(url.getRawAuthority())
-                ? latest
-                : null;
+        return latest != null && latest.address().equalsIgnoreCase(url.getRawAuthority()) ? latest : null;
     }
 
     /**
@@ -146,14 +139,7 @@ final class GatewayAttempts {
     static URI urlAt(ServiceInstance instance, URI url) {
         String scheme = instance.isSecure() ? "https" : url.getScheme();
         String query = url.getRawQuery() == null ? "" : "?" + url.getRawQuery();
-        return URI.create(
-                scheme
-                        + "://"
-                        + instance.getHost()
-                        + ":"
-                        + instance.getPort()
-                        + url.getRawPath()
-                        + query);
+        return URI.create(scheme + "://" + instance.getHost() + ":" + instance.getPort() + url.getRawPath() + query);
     }
 
     /** Returns the URL that a gateway calls, or null if the request is not a gateway's. */
@@ -174,8 +160,7 @@ final class GatewayAttempts {
     static boolean isGateway(Request<?> request) {
         RequestData data = dataOf(request);
         Map<String, Object> attributes = data == null ? null : data.getAttributes();
-        return attributes != null && attributes.containsKey(MVC_ORIGINAL_URL)
-                || urlOf(request) != null;
+        return attributes != null && attributes.containsKey(MVC_ORIGINAL_URL) || urlOf(request) != null;
     }
 
     static @Nullable RequestData dataOf(@Nullable Request<?> request) {

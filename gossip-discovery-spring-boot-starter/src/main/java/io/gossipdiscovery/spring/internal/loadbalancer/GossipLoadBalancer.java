@@ -9,7 +9,9 @@ import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 import io.gossipdiscovery.spring.internal.lane.Lanes;
 import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup.Scope;
 import io.gossipdiscovery.spring.internal.loadbalancer.RetryRouting.FirstList;
-
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
@@ -21,14 +23,9 @@ import org.springframework.cloud.loadbalancer.core.DiscoveryClientServiceInstanc
 import org.springframework.cloud.loadbalancer.core.RetryAwareServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ZonePreferenceServiceInstanceListSupplier;
-
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
-
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * Chooses the instance for each call, and passes it to Spring's round-robin balancer as a list of
@@ -66,7 +63,10 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
      * @param retry null unless this is the built-in retry
      */
     private record Attempt(
-            Request<?> request, List<Target> tried, boolean staysInSite, @Nullable Retry retry) {
+            Request<?> request,
+            List<Target> tried,
+            boolean staysInSite,
+            @Nullable Retry retry) {
         Scope scope(CandidateSubset offer) {
             return new Scope(offer, staysInSite);
         }
@@ -101,13 +101,11 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
             inner = ((DelegatingServiceInstanceListSupplier) inner).getDelegate();
         }
         // The application's own suppliers may be expensive, so they keep a cache.
-        this.rules =
-                isCached
-                                && !lookup.cacheTime.isZero()
-                                && inner.getClass()
-                                        != DiscoveryClientServiceInstanceListSupplier.class
-                        ? new CachingServiceInstanceListSupplier(inner, lookup.cache)
-                        : inner;
+        this.rules = isCached
+                        && !lookup.cacheTime.isZero()
+                        && inner.getClass() != DiscoveryClientServiceInstanceListSupplier.class
+                ? new CachingServiceInstanceListSupplier(inner, lookup.cache)
+                : inner;
     }
 
     @Override
@@ -119,16 +117,12 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     @SuppressWarnings("rawtypes")
     public Flux<List<ServiceInstance>> get(Request request) {
         Retry resent = ClientRetry.current();
-        return Mono.deferContextual(
-                        context -> {
-                            IncomingHeaders incoming = IncomingHeaders.current(context);
-                            Attempt attempt = attempt(request, resent, context, incoming);
-                            LaneHeader laneHeader =
-                                    CallHeaders.laneHeaderOf(lanes, request, incoming);
-                            return laneHeader == null
-                                    ? choose(attempt)
-                                    : chooseInLane(attempt, laneHeader);
-                        })
+        return Mono.deferContextual(context -> {
+                    IncomingHeaders incoming = IncomingHeaders.current(context);
+                    Attempt attempt = attempt(request, resent, context, incoming);
+                    LaneHeader laneHeader = CallHeaders.laneHeaderOf(lanes, request, incoming);
+                    return laneHeader == null ? choose(attempt) : chooseInLane(attempt, laneHeader);
+                })
                 .flux();
     }
 
@@ -137,26 +131,14 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
      * choice waits for a starting node to learn the cluster.
      */
     private Mono<List<ServiceInstance>> chooseInLane(Attempt attempt, LaneHeader laneHeader) {
-        Mono<List<ServiceInstance>> inLane =
-                Mono.defer(
-                                () ->
-                                        Mono.justOrEmpty(
-                                                lanes.balancers()
-                                                        .pick(
-                                                                service.service(),
-                                                                laneHeader,
-                                                                attempt.tried)))
-                        // The suppliers have not run, so they have allowed no shared instance.
-                        .map(it -> List.of(remember(attempt, it, List.of())));
-        return inLane.switchIfEmpty(
-                Mono.defer(() -> choose(attempt)).flatMap(inLane::defaultIfEmpty));
+        Mono<List<ServiceInstance>> inLane = Mono.defer(
+                        () -> Mono.justOrEmpty(lanes.balancers().pick(service.service(), laneHeader, attempt.tried)))
+                // The suppliers have not run, so they have allowed no shared instance.
+                .map(it -> List.of(remember(attempt, it, List.of())));
+        return inLane.switchIfEmpty(Mono.defer(() -> choose(attempt)).flatMap(inLane::defaultIfEmpty));
     }
 
-    private Attempt attempt(
-            Request<?> request,
-            @Nullable Retry resent,
-            ContextView context,
-            IncomingHeaders incoming) {
+    private Attempt attempt(Request<?> request, @Nullable Retry resent, ContextView context, IncomingHeaders incoming) {
         List<Target> tried = new ArrayList<>(GatewayAttempts.tried(request));
         if (resent != null) {
             tried.add(resent.failed());
@@ -169,23 +151,19 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
         if (webClient != null) {
             webClient.chooses(request, reporter);
         }
-        boolean staysInSite =
-                lookup.hasOtherSites()
-                        && (CallHeaders.isFailover(request, service.service())
-                                || incoming.isFailoverOf(service.service()));
+        boolean staysInSite = lookup.hasOtherSites()
+                && (CallHeaders.isFailover(request, service.service()) || incoming.isFailoverOf(service.service()));
         return new Attempt(request, tried, staysInSite, resent);
     }
 
     private Mono<List<ServiceInstance>> choose(Attempt attempt) {
-        return pick(attempt)
-                .map(
-                        instance -> {
-                            reporter.follow();
-                            if (instance.isPresent() && !attempt.tried.isEmpty()) {
-                                service.retries.increment();
-                            }
-                            return instance.map(List::of).orElse(List.of());
-                        });
+        return pick(attempt).map(instance -> {
+            reporter.follow();
+            if (instance.isPresent() && !attempt.tried.isEmpty()) {
+                service.retries.increment();
+            }
+            return instance.map(List::of).orElse(List.of());
+        });
     }
 
     private Mono<Optional<ServiceInstance>> pick(Attempt attempt) {
@@ -195,8 +173,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
         }
         Mono<Void> update = updateWithoutRules;
         return update == null
-                ? applyRules(attempt, CandidateSubset.PREFERRED)
-                        .flatMap(left -> pickOrWiden(attempt, left))
+                ? applyRules(attempt, CandidateSubset.PREFERRED).flatMap(left -> pickOrWiden(attempt, left))
                 : update.then(Mono.fromSupplier(() -> pickOfAll(attempt)));
     }
 
@@ -205,14 +182,11 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     }
 
     private Optional<ServiceInstance> pick(Attempt attempt, List<ServiceInstance> left) {
-        return service.balancer()
-                .pick(left, attempt.tried, System.nanoTime())
-                .map(it -> remember(attempt, it, left));
+        return service.balancer().pick(left, attempt.tried, System.nanoTime()).map(it -> remember(attempt, it, left));
     }
 
     /** Tells the reporter where a retry of this attempt may go, and returns the chosen instance. */
-    private ServiceInstance remember(
-            Attempt attempt, ServiceInstance chosen, List<ServiceInstance> allowed) {
+    private ServiceInstance remember(Attempt attempt, ServiceInstance chosen, List<ServiceInstance> allowed) {
         reporter.chose(
                 attempt.request,
                 chosen,
@@ -231,8 +205,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
      * none of them is healthy, the chain gets all instances that accept connections, and if none
      * pass at all, it gets every instance.
      */
-    private Mono<Optional<ServiceInstance>> pickOrWiden(
-            Attempt attempt, List<ServiceInstance> preferred) {
+    private Mono<Optional<ServiceInstance>> pickOrWiden(Attempt attempt, List<ServiceInstance> preferred) {
         var picked = service.balancer().pickIfHealthy(preferred, attempt.tried, System.nanoTime());
         if (picked.isPresent()) {
             return Mono.just(picked.map(it -> remember(attempt, it, preferred)));
@@ -255,8 +228,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
      * @param offer selects the instances for this run
      * @param previous selected the instances for the previous run
      */
-    private Mono<List<ServiceInstance>> ifWider(
-            Attempt attempt, CandidateSubset offer, CandidateSubset previous) {
+    private Mono<List<ServiceInstance>> ifWider(Attempt attempt, CandidateSubset offer, CandidateSubset previous) {
         return lookup.offer(attempt.scope(offer)).size()
                         > lookup.offer(attempt.scope(previous)).size()
                 ? applyRules(attempt, offer)
@@ -265,14 +237,12 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
 
     private Mono<List<ServiceInstance>> applyRules(Attempt attempt, CandidateSubset offer) {
         return lookup.run(() -> rules.get(attempt.request), attempt.scope(offer))
-                .doOnNext(
-                        result -> {
-                            if (lookup.hasStandardClient
-                                    && rules.getClass()
-                                            == DiscoveryClientServiceInstanceListSupplier.class) {
-                                updateWithoutRules = result.directUpdate();
-                            }
-                        })
+                .doOnNext(result -> {
+                    if (lookup.hasStandardClient
+                            && rules.getClass() == DiscoveryClientServiceInstanceListSupplier.class) {
+                        updateWithoutRules = result.directUpdate();
+                    }
+                })
                 .map(result -> service.balancer().intern(result.instances()));
     }
 }

@@ -6,17 +6,6 @@ import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
-import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
-
-import reactor.core.CoreSubscriber;
-import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,6 +15,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
+import reactor.core.CoreSubscriber;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /**
  * Connects the {@link ServiceBalancer} of one service to both ends of the application's chain of
@@ -49,8 +46,7 @@ public final class InstanceLookup {
     /**
      * Tells a discovery client whether the application has wrapped it, which nothing else reveals.
      */
-    static final StackWalker STACK =
-            StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+    static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
     public final LoadBalancerCacheManager cache;
     final GossipNode node;
@@ -123,9 +119,7 @@ public final class InstanceLookup {
         boolean isCurrent = service.followGossip(node.catalog());
         Run run = current.get();
         List<ServiceInstance> offer = offer(run == null ? widestScope(() -> true) : run.scope);
-        return (isCurrent || offer.isEmpty()) && !asksForOtherServices
-                ? offer
-                : new ArrayList<>(offer);
+        return (isCurrent || offer.isEmpty()) && !asksForOtherServices ? offer : new ArrayList<>(offer);
     }
 
     /** Returns the client that the chain asks in place of the application's. */
@@ -133,8 +127,7 @@ public final class InstanceLookup {
         return new BalancerDiscoveryClient(
                 client,
                 this,
-                Optional.ofNullable(merger)
-                        .flatMap(it -> it.source(client, service.service(), cacheTime)));
+                Optional.ofNullable(merger).flatMap(it -> it.source(client, service.service(), cacheTime)));
     }
 
     /** Returns the client that the chain asks in place of the application's. */
@@ -142,8 +135,7 @@ public final class InstanceLookup {
         return new BalancerReactiveDiscoveryClient(
                 client,
                 this,
-                Optional.ofNullable(merger)
-                        .flatMap(it -> it.reactiveSource(client, service.service(), cacheTime)));
+                Optional.ofNullable(merger).flatMap(it -> it.reactiveSource(client, service.service(), cacheTime)));
     }
 
     /** Subscribes to the chain, and returns the first list that it emits. */
@@ -197,11 +189,10 @@ public final class InstanceLookup {
      * @param hasFailedOver tells whether the incoming request has come from another site
      */
     Scope widestScope(BooleanSupplier hasFailedOver) {
-        CandidateSubset offer =
-                widerRuns.stream()
-                        .map(it -> it.scope.offer)
-                        .max(Comparator.naturalOrder())
-                        .orElse(CandidateSubset.PREFERRED);
+        CandidateSubset offer = widerRuns.stream()
+                .map(it -> it.scope.offer)
+                .max(Comparator.naturalOrder())
+                .orElse(CandidateSubset.PREFERRED);
         return new Scope(offer, hasOtherSites() && hasFailedOver.getAsBoolean());
     }
 
@@ -225,8 +216,7 @@ public final class InstanceLookup {
         // The instances came from gossip if the gossip client returns the same list. Do not ask
         // that client while the node is still joining, because the call would block. Instances
         // found at that stage came from another discovery client anyway.
-        if (node.isCatalogReady(service.service())
-                && found.equals(gossip.getInstances(service.service()))) {
+        if (node.isCatalogReady(service.service()) && found.equals(gossip.getInstances(service.service()))) {
             service.useGossip(node.catalog());
         } else {
             service.useOther(found, node.catalog());
@@ -239,7 +229,6 @@ public final class InstanceLookup {
      */
     static boolean hasOnly(List<?> members, Class<?> gossip, Class<?> fixed) {
         return members.stream().anyMatch(it -> it.getClass() == gossip)
-                && members.stream()
-                        .allMatch(it -> it.getClass() == gossip || it.getClass() == fixed);
+                && members.stream().allMatch(it -> it.getClass() == gossip || it.getClass() == fixed);
     }
 }

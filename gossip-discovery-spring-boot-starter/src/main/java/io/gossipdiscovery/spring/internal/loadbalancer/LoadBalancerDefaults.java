@@ -1,7 +1,9 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
-
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -14,10 +16,6 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.util.StringUtils;
-
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
  * Adds default values for properties of Spring Cloud LoadBalancer.
@@ -37,8 +35,7 @@ public final class LoadBalancerDefaults implements EnvironmentPostProcessor, Ord
     static final String OWN_ZONE = GossipDiscoveryProperties.PREFIX + ".zone";
 
     @Override
-    public void postProcessEnvironment(
-            ConfigurableEnvironment environment, SpringApplication application) {
+    public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
         if (!isTrue(environment, "gossip.discovery.enabled")
                 || !isTrue(environment, "spring.cloud.discovery.enabled")) {
             return;
@@ -58,9 +55,8 @@ public final class LoadBalancerDefaults implements EnvironmentPostProcessor, Ord
         ConfigurationPropertyName name = ConfigurationPropertyName.of(CACHE);
         for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
             if (source.getConfigurationProperty(name) != null) {
-                boolean isOurs =
-                        source.getUnderlyingSource() instanceof PropertySource<?> it
-                                && it.getName().equals(SOURCE);
+                boolean isOurs = source.getUnderlyingSource() instanceof PropertySource<?> it
+                        && it.getName().equals(SOURCE);
                 return isOurs || isTrue(environment, CACHE)
                         ? Binder.get(environment)
                                 .bind("spring.cloud.loadbalancer.cache.ttl", Duration.class)
@@ -76,12 +72,8 @@ public final class LoadBalancerDefaults implements EnvironmentPostProcessor, Ord
     }
 
     private static void copy(
-            ConfigurableEnvironment environment,
-            String from,
-            String to,
-            Map<String, Object> defaults) {
-        if (StringUtils.hasText(environment.getProperty(from))
-                && !StringUtils.hasText(environment.getProperty(to))) {
+            ConfigurableEnvironment environment, String from, String to, Map<String, Object> defaults) {
+        if (StringUtils.hasText(environment.getProperty(from)) && !StringUtils.hasText(environment.getProperty(to))) {
             defaults.put(to, "${" + from + "}");
         }
     }

@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.lane.Lanes;
-
+import java.lang.reflect.Method;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -12,8 +12,6 @@ import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
 import org.springframework.cloud.loadbalancer.core.NoopServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
-
-import java.lang.reflect.Method;
 
 /**
  * Makes Spring Cloud's default load balancer for a service use {@link GossipLoadBalancer}. A
@@ -57,14 +55,11 @@ public final class LoadBalancerPostProcessor implements BeanPostProcessor {
     }
 
     private boolean isSpringsDefault(String name) {
-        Method factory =
-                beans.containsBeanDefinition(name)
-                                && beans.getMergedBeanDefinition(name)
-                                        instanceof RootBeanDefinition definition
-                        ? definition.getResolvedFactoryMethod()
-                        : null;
-        return factory != null
-                && factory.getDeclaringClass() == LoadBalancerClientConfiguration.class;
+        Method factory = beans.containsBeanDefinition(name)
+                        && beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition
+                ? definition.getResolvedFactoryMethod()
+                : null;
+        return factory != null && factory.getDeclaringClass() == LoadBalancerClientConfiguration.class;
     }
 
     private GossipLoadBalancer newBalancer() {

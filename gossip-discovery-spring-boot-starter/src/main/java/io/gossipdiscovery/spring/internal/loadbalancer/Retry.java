@@ -5,13 +5,11 @@ import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.client.ServiceInstance;
-
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * The rule that decides, for all clients and gateways, which failures allow a retry, and where that
@@ -22,8 +20,7 @@ import java.util.stream.Stream;
  * @param destinations the addresses that may get the retry
  * @param routing how the load balancer chooses the instance for the retry
  */
-record Retry(
-        Target failed, boolean wasConnected, Predicate<Target> destinations, RetryRouting routing) {
+record Retry(Target failed, boolean wasConnected, Predicate<Target> destinations, RetryRouting routing) {
     /**
      * Returns the retry that a failure allows, or null if it allows none.
      *
@@ -54,15 +51,10 @@ record Retry(
             return new Retry(failed, false, next -> true, routing);
         }
         // Gossip says nothing about an address that it has never listed, such as the fallback.
-        boolean isSuspectOrRemoved =
-                statesAt(failed, before).findAny().isPresent()
-                        && statesAt(failed, now).allMatch(InstanceState::mayHaveStopped);
+        boolean isSuspectOrRemoved = statesAt(failed, before).findAny().isPresent()
+                && statesAt(failed, now).allMatch(InstanceState::mayHaveStopped);
         return isSuspectOrRemoved && ClientExceptions.isReadTimeout(exception, called, isGateway)
-                ? new Retry(
-                        failed,
-                        true,
-                        next -> statesAt(next, now).anyMatch(InstanceState.UP::equals),
-                        routing)
+                ? new Retry(failed, true, next -> statesAt(next, now).anyMatch(InstanceState.UP::equals), routing)
                 : null;
     }
 

@@ -2,19 +2,17 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
-
+import java.lang.reflect.Field;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
-
-import java.lang.reflect.Field;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * How a retry finds an instance that the application's routing rules allow for its request.
@@ -35,18 +33,16 @@ sealed interface RetryRouting {
      * @param allowed the instances that the suppliers returned for the first attempt
      * @param offered all instances that the balancer had at that time
      */
-    record FirstList(List<ServiceInstance> allowed, List<ServiceInstance> offered)
-            implements RetryRouting {
+    record FirstList(List<ServiceInstance> allowed, List<ServiceInstance> offered) implements RetryRouting {
 
         /** Returns the allowed instances, except those that have since left or changed. */
         List<ServiceInstance> remaining(List<ServiceInstance> offeredNow) {
             Set<ServiceInstance> current = new HashSet<>(offeredNow);
             // Suppliers may wrap an instance, so only its address identifies it.
-            Set<Target> outdated =
-                    offered.stream()
-                            .filter(it -> !current.contains(it))
-                            .map(ServiceBalancer::targetOf)
-                            .collect(Collectors.toSet());
+            Set<Target> outdated = offered.stream()
+                    .filter(it -> !current.contains(it))
+                    .map(ServiceBalancer::targetOf)
+                    .collect(Collectors.toSet());
             return allowed.stream()
                     .filter(it -> !outdated.contains(ServiceBalancer.targetOf(it)))
                     .toList();
@@ -61,8 +57,7 @@ sealed interface RetryRouting {
         return isSprings(balancer)
                 && field != null
                 && field.trySetAccessible()
-                && ReflectionUtils.getField(field, balancer)
-                        instanceof SingletonSupplier<?> supplier
+                && ReflectionUtils.getField(field, balancer) instanceof SingletonSupplier<?> supplier
                 && isSpringsChain(supplier.obtain());
     }
 

@@ -1,13 +1,12 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClientsProperties;
-
-import java.util.List;
-import java.util.Map;
-import java.util.function.Predicate;
 
 /**
  * Decides for which services the built-in retry is on. An application that has switched off Spring
@@ -26,8 +25,7 @@ public final class RetrySwitch {
      * @param own the value of {@code gossip.discovery.load-balancer.retry}, or null if it is not
      *     set
      */
-    public static Predicate<String> of(
-            @Nullable Boolean own, LoadBalancerClientsProperties spring) {
+    public static Predicate<String> of(@Nullable Boolean own, LoadBalancerClientsProperties spring) {
         if (own != null) {
             return service -> own;
         }
@@ -35,11 +33,10 @@ public final class RetrySwitch {
             logOff("all services", "retry.enabled");
             return service -> false;
         }
-        List<String> excluded =
-                spring.getClients().entrySet().stream()
-                        .filter(it -> !it.getValue().getRetry().isEnabled())
-                        .map(Map.Entry::getKey)
-                        .toList();
+        List<String> excluded = spring.getClients().entrySet().stream()
+                .filter(it -> !it.getValue().getRetry().isEnabled())
+                .map(Map.Entry::getKey)
+                .toList();
         excluded.forEach(it -> logOff(it, "clients." + it + ".retry.enabled"));
         return service -> excluded.stream().noneMatch(service::equalsIgnoreCase);
     }

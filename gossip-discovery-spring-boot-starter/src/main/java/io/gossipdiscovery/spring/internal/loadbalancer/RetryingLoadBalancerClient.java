@@ -1,5 +1,8 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.HttpRequestLoadBalancerRequest;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerRequest;
@@ -8,10 +11,6 @@ import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalanc
 import org.springframework.cloud.loadbalancer.blocking.client.BlockingLoadBalancerClient;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpRequest;
-
-import java.io.IOException;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
  * Adds {@link ClientRetry} to {@code RestTemplate} and {@code RestClient}. It does not apply if
@@ -36,10 +35,7 @@ public class RetryingLoadBalancerClient extends BlockingLoadBalancerClient {
     @Override
     public <T> T execute(String service, LoadBalancerRequest<T> call) throws IOException {
         ClientRetry.Attempt<T, IOException> attempt = () -> super.execute(service, call);
-        HttpRequest request =
-                call instanceof HttpRequestLoadBalancerRequest<T> http
-                        ? http.getHttpRequest()
-                        : null;
+        HttpRequest request = call instanceof HttpRequestLoadBalancerRequest<T> http ? http.getHttpRequest() : null;
         if (request == null
                 || !ClientRetry.isSafe(request.getMethod().name())
                 || request.getHeaders().getContentLength() > 0) {
@@ -54,21 +50,18 @@ public class RetryingLoadBalancerClient extends BlockingLoadBalancerClient {
         HttpHeaders headers = new HttpHeaders();
         request.getHeaders().forEach(headers::addAll);
         Map<String, Object> attributes = new HashMap<>(request.getAttributes());
-        return clientRetry.send(
-                true,
-                attempt,
-                () -> {
-                    // Restore the headers only if they have changed, because they may be read-only.
-                    if (!request.getHeaders().equals(headers)) {
-                        request.getHeaders().clear();
-                        request.getHeaders().addAll(headers);
-                    }
-                    if (!request.getAttributes().equals(attributes)) {
-                        request.getAttributes().clear();
-                        request.getAttributes().putAll(attributes);
-                    }
-                    rewind.run();
-                    return attempt.run();
-                });
+        return clientRetry.send(true, attempt, () -> {
+            // Restore the headers only if they have changed, because they may be read-only.
+            if (!request.getHeaders().equals(headers)) {
+                request.getHeaders().clear();
+                request.getHeaders().addAll(headers);
+            }
+            if (!request.getAttributes().equals(attributes)) {
+                request.getAttributes().clear();
+                request.getAttributes().putAll(attributes);
+            }
+            rewind.run();
+            return attempt.run();
+        });
     }
 }

@@ -1,21 +1,18 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.spring.internal.loadbalancer.GatewayAttempts.Attempt;
-
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletRequestWrapper;
 import jakarta.servlet.http.HttpServletRequest;
-
+import java.io.IOException;
+import java.net.URI;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.DefaultResponse;
 import org.springframework.cloud.gateway.server.mvc.common.MvcUtils;
 import org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.servlet.function.ServerResponse;
-
-import java.io.IOException;
-import java.net.URI;
 
 /**
  * Makes Spring Cloud Gateway on WebMVC retry a request as {@link Retry} allows. Only GET, HEAD and
@@ -60,21 +57,16 @@ public final class RetryingMvcGateway implements ProxyExchange {
     /** A route does not list its filters, and the Retry filter sets no attribute. */
     private static boolean hasRetryFilter() {
         return StackWalker.getInstance()
-                .walk(
-                        frames ->
-                                frames.anyMatch(
-                                        it -> it.getClassName().endsWith("RetryFilterFunctions")));
+                .walk(frames -> frames.anyMatch(it -> it.getClassName().endsWith("RetryFilterFunctions")));
     }
 
-    private ServerResponse resend(
-            Request request, URI firstUrl, Attempt first, ServiceInstance next) {
+    private ServerResponse resend(Request request, URI firstUrl, Attempt first, ServiceInstance next) {
         URI url = GatewayAttempts.urlAt(next, firstUrl);
         MvcUtils.setRequestUrl(request.getServerRequest(), url);
-        RequestBuilder second =
-                sender.request(request.getServerRequest())
-                        .method(request.getMethod())
-                        .uri(url)
-                        .headers(headers.ofRetry(request.getHeaders(), next));
+        RequestBuilder second = sender.request(request.getServerRequest())
+                .method(request.getMethod())
+                .uri(url)
+                .headers(headers.ofRetry(request.getHeaders(), next));
         request.getResponseConsumers().forEach(second::responseConsumer);
         // Only the start of the retry is reported here. The load balancer's filter reports its end.
         first.reporter().onStartRequest(first.request(), new DefaultResponse(next));

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
@@ -12,10 +13,7 @@ import org.springframework.web.reactive.function.BodyInserters;
 import org.springframework.web.reactive.function.client.ClientRequest;
 import org.springframework.web.reactive.function.client.ClientResponse;
 import org.springframework.web.reactive.function.client.ExchangeFunction;
-
 import reactor.core.publisher.Mono;
-
-import java.util.List;
 
 /** Adds {@link ClientRetry} to {@code WebClient}, and reports cancelled calls. */
 public class RetryingWebClientFilter extends ReactorLoadBalancerExchangeFilterFunction {
@@ -39,19 +37,16 @@ public class RetryingWebClientFilter extends ReactorLoadBalancerExchangeFilterFu
 
     @Override
     public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
-        return Mono.deferContextual(
-                context -> send(headers.withLaneHeader(request, context), next));
+        return Mono.deferContextual(context -> send(headers.withLaneHeader(request, context), next));
     }
 
     @Override
-    protected Mono<Response<ServiceInstance>> choose(
-            String service, Request<RequestDataContext> request) {
-        return Mono.deferContextual(
-                context -> {
-                    Retry retry = context.get(WebClientAttempt.class).retry;
-                    return ClientRetry.choose(retry, () -> super.choose(service, request))
-                            .doOnNext(it -> ClientRetry.checkChoice(retry, it.getServer()));
-                });
+    protected Mono<Response<ServiceInstance>> choose(String service, Request<RequestDataContext> request) {
+        return Mono.deferContextual(context -> {
+            Retry retry = context.get(WebClientAttempt.class).retry;
+            return ClientRetry.choose(retry, () -> super.choose(service, request))
+                    .doOnNext(it -> ClientRetry.checkChoice(retry, it.getServer()));
+        });
     }
 
     private Mono<ClientResponse> send(ClientRequest request, ExchangeFunction next) {
@@ -60,10 +55,7 @@ public class RetryingWebClientFilter extends ReactorLoadBalancerExchangeFilterFu
         }
         // Do not retry a request with a body, because the body may be a stream that can be read
         // only once.
-        boolean mayRepeat =
-                ClientRetry.isSafe(request.method().name())
-                        && request.body() == BodyInserters.empty();
-        return clientRetry.send(
-                mayRepeat, retry -> WebClientAttempt.of(retry, () -> super.filter(request, next)));
+        boolean mayRepeat = ClientRetry.isSafe(request.method().name()) && request.body() == BodyInserters.empty();
+        return clientRetry.send(mayRepeat, retry -> WebClientAttempt.of(retry, () -> super.filter(request, next)));
     }
 }

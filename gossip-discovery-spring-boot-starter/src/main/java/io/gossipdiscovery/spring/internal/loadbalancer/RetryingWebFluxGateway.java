@@ -5,7 +5,11 @@ import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.G
 
 import io.gossipdiscovery.spring.internal.loadbalancer.GatewayAttempts.Attempt;
 import io.micrometer.observation.Observation;
-
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.ProxyFactory;
@@ -31,15 +35,8 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.web.server.ServerWebExchange;
-
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-
-import java.net.URI;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 
 /**
  * Makes Spring Cloud Gateway on WebFlux retry on another instance as {@link Retry} allows. The
@@ -56,29 +53,22 @@ public final class RetryingWebFluxGateway implements BeanPostProcessor {
     public Object postProcessAfterInitialization(Object bean, String name) {
         // Wrap only the exact class, because a subclass may send requests differently. Skip native
         // images, which cannot define a proxy class.
-        boolean isKnown =
-                bean instanceof NettyRoutingFilter
-                        && AopProxyUtils.ultimateTargetClass(bean) == NettyRoutingFilter.class;
+        boolean isKnown = bean instanceof NettyRoutingFilter
+                && AopProxyUtils.ultimateTargetClass(bean) == NettyRoutingFilter.class;
         if (!isKnown || NativeDetector.inNativeImage()) {
             return bean;
         }
         ProxyFactory proxy = new ProxyFactory(bean);
         proxy.setProxyTargetClass(true); // applications may inject the concrete class
-        proxy.addAdvice(
-                (MethodInterceptor)
-                        call ->
-                                call.getMethod().getName().equals("filter")
-                                                && call.getArguments()[0]
-                                                        instanceof ServerWebExchange exchange
-                                                && call.getArguments()[1]
-                                                        instanceof GatewayFilterChain chain
-                                        ? send((GlobalFilter) bean, exchange, chain)
-                                        : call.proceed());
+        proxy.addAdvice((MethodInterceptor) call -> call.getMethod().getName().equals("filter")
+                        && call.getArguments()[0] instanceof ServerWebExchange exchange
+                        && call.getArguments()[1] instanceof GatewayFilterChain chain
+                ? send((GlobalFilter) bean, exchange, chain)
+                : call.proceed());
         return proxy.getProxy();
     }
 
-    private static Mono<Void> send(
-            GlobalFilter sender, ServerWebExchange exchange, GatewayFilterChain chain) {
+    private static Mono<Void> send(GlobalFilter sender, ServerWebExchange exchange, GatewayFilterChain chain) {
         URI url = exchange.getRequiredAttribute(GATEWAY_REQUEST_URL_ATTR);
         Attempt first = GatewayAttempts.to(url, exchange.getAttributes());
         if (first == null) {
@@ -86,23 +76,19 @@ public final class RetryingWebFluxGateway implements BeanPostProcessor {
         }
         WatchedRequest request = new WatchedRequest(exchange.getRequest());
         return sender.filter(exchange.mutate().request(request).build(), END)
-                .onErrorResume(
-                        e -> {
-                            Retry retry = first.retryAfter(e, request.getHeaders());
-                            if (retry == null
-                                    || !request.mayRepeat(retry)
-                                    || retry.wasConnected() && hasRetryFilter(exchange)) {
-                                return Mono.error(e);
-                            }
-                            first.reporter().failed(first.request(), e);
-                            return first.chooseFor(retry)
-                                    .switchIfEmpty(Mono.error(e))
-                                    .doOnNext(next -> reportRetry(first, e, next, exchange))
-                                    .flatMap(
-                                            next ->
-                                                    sender.filter(
-                                                            moveTo(next, first, exchange), END));
-                        })
+                .onErrorResume(e -> {
+                    Retry retry = first.retryAfter(e, request.getHeaders());
+                    if (retry == null
+                            || !request.mayRepeat(retry)
+                            || retry.wasConnected() && hasRetryFilter(exchange)) {
+                        return Mono.error(e);
+                    }
+                    first.reporter().failed(first.request(), e);
+                    return first.chooseFor(retry)
+                            .switchIfEmpty(Mono.error(e))
+                            .doOnNext(next -> reportRetry(first, e, next, exchange))
+                            .flatMap(next -> sender.filter(moveTo(next, first, exchange), END));
+                })
                 .then(Mono.defer(() -> chain.filter(exchange)));
     }
 
@@ -122,19 +108,14 @@ public final class RetryingWebFluxGateway implements BeanPostProcessor {
                 instanceof Observation observation) {
             observation.error(failure).stop();
         }
-        Set<LoadBalancerLifecycle> listeners =
-                LoadBalancerLifecycleValidator.getSupportedLifecycleProcessors(
-                        first.loadBalancers()
-                                .getInstances(first.service(), LoadBalancerLifecycle.class),
-                        RequestDataContext.class,
-                        ResponseData.class,
-                        ServiceInstance.class);
+        Set<LoadBalancerLifecycle> listeners = LoadBalancerLifecycleValidator.getSupportedLifecycleProcessors(
+                first.loadBalancers().getInstances(first.service(), LoadBalancerLifecycle.class),
+                RequestDataContext.class,
+                ResponseData.class,
+                ServiceInstance.class);
         Response<ServiceInstance> failed = new DefaultResponse(first.instance());
         listeners.forEach(
-                it ->
-                        it.onComplete(
-                                new CompletionContext<>(
-                                        Status.FAILED, failure, first.request(), failed)));
+                it -> it.onComplete(new CompletionContext<>(Status.FAILED, failure, first.request(), failed)));
         listeners.forEach(it -> it.onStart(first.request()));
         listeners.forEach(it -> it.onStartRequest(first.request(), new DefaultResponse(next)));
     }
@@ -143,15 +124,13 @@ public final class RetryingWebFluxGateway implements BeanPostProcessor {
      * Points the exchange at the next instance by updating its URL, load balancer response and
      * sticky session cookie.
      */
-    private static ServerWebExchange moveTo(
-            ServiceInstance next, Attempt first, ServerWebExchange exchange) {
+    private static ServerWebExchange moveTo(ServiceInstance next, Attempt first, ServerWebExchange exchange) {
         ServerWebExchangeUtils.reset(exchange);
         URI url = exchange.getRequiredAttribute(GATEWAY_REQUEST_URL_ATTR);
         exchange.getAttributes().put(GATEWAY_REQUEST_URL_ATTR, GatewayAttempts.urlAt(next, url));
         exchange.getAttributes().put(GATEWAY_LOADBALANCER_RESPONSE_ATTR, new DefaultResponse(next));
-        StickySession sticky =
-                Objects.requireNonNull(first.loadBalancers().getProperties(first.service()))
-                        .getStickySession();
+        StickySession sticky = Objects.requireNonNull(first.loadBalancers().getProperties(first.service()))
+                .getStickySession();
         if (!sticky.isAddServiceInstanceCookie()) {
             return exchange;
         }

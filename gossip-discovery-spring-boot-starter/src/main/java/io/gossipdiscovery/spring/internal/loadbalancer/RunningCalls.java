@@ -1,12 +1,11 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import org.jspecify.annotations.Nullable;
-
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Maps each load balancer request to its running call. Requests are referenced weakly, because some
@@ -25,7 +24,8 @@ final class RunningCalls<T> {
         calls.put(new Key(request, collected), call);
     }
 
-    @Nullable T remove(@Nullable Object request) {
+    @Nullable
+    T remove(@Nullable Object request) {
         return request == null ? null : calls.remove(new Key(request, null));
     }
 
@@ -44,8 +44,7 @@ final class RunningCalls<T> {
         @Override
         public boolean equals(@Nullable Object other) {
             Object request = get();
-            return other == this
-                    || request != null && other instanceof Key it && it.refersTo(request);
+            return other == this || request != null && other instanceof Key it && it.refersTo(request);
         }
 
         @Override

@@ -1,5 +1,11 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -11,13 +17,6 @@ import org.springframework.cloud.gateway.route.Route;
 import org.springframework.cloud.gateway.route.RouteLocator;
 import org.springframework.context.ApplicationListener;
 import org.springframework.util.StringUtils;
-
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Warns once of each written route of the WebFlux gateway that a route of the discovery locator
@@ -31,8 +30,7 @@ public final class ShadowedRouteWarning implements ApplicationListener<RefreshRo
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
     public ShadowedRouteWarning(
-            ObjectProvider<RouteLocator> routes,
-            ObjectProvider<DiscoveryLocatorProperties> locator) {
+            ObjectProvider<RouteLocator> routes, ObjectProvider<DiscoveryLocatorProperties> locator) {
         this.routes = routes;
         this.locator = locator;
     }
@@ -43,8 +41,7 @@ public final class ShadowedRouteWarning implements ApplicationListener<RefreshRo
         if (event.isSuccess() && settings != null && settings.isEnabled()) {
             // Unless it is set, the locator's prefix is the name of the discovery client's class.
             String given = settings.getRouteIdPrefix();
-            String prefix =
-                    StringUtils.hasText(given) ? given : "ReactiveCompositeDiscoveryClient_";
+            String prefix = StringUtils.hasText(given) ? given : "ReactiveCompositeDiscoveryClient_";
             routes.getObject().getRoutes().collectList().subscribe(it -> check(it, prefix));
         }
     }
@@ -80,13 +77,11 @@ public final class ShadowedRouteWarning implements ApplicationListener<RefreshRo
 
     private static List<String> pathsOf(Route route) {
         List<String> paths = new ArrayList<>();
-        route.getPredicate()
-                .accept(
-                        it -> {
-                            if (it.getConfig() instanceof PathRoutePredicateFactory.Config config) {
-                                paths.addAll(config.getPatterns());
-                            }
-                        });
+        route.getPredicate().accept(it -> {
+            if (it.getConfig() instanceof PathRoutePredicateFactory.Config config) {
+                paths.addAll(config.getPatterns());
+            }
+        });
         return paths;
     }
 }

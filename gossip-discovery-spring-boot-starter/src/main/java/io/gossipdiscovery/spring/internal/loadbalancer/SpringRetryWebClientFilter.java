@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import java.util.List;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerClientRequestTransformer;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerRetryPolicy;
@@ -8,10 +9,7 @@ import org.springframework.cloud.client.loadbalancer.reactive.RetryableLoadBalan
 import org.springframework.web.reactive.function.client.ClientRequest;
 import org.springframework.web.reactive.function.client.ClientResponse;
 import org.springframework.web.reactive.function.client.ExchangeFunction;
-
 import reactor.core.publisher.Mono;
-
-import java.util.List;
 
 /**
  * Extends Spring Cloud LoadBalancer's retry filter for {@code WebClient}, so that the load balancer
@@ -31,12 +29,7 @@ public class SpringRetryWebClientFilter extends RetryableLoadBalancerExchangeFil
 
     @Override
     public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
-        return Mono.deferContextual(
-                context ->
-                        WebClientAttempt.of(
-                                null,
-                                () ->
-                                        super.filter(
-                                                headers.withLaneHeader(request, context), next)));
+        return Mono.deferContextual(context ->
+                WebClientAttempt.of(null, () -> super.filter(headers.withLaneHeader(request, context), next)));
     }
 }

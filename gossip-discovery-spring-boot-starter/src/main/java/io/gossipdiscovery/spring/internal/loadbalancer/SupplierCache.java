@@ -1,15 +1,14 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import org.jspecify.annotations.Nullable;
-import org.springframework.cache.Cache;
-import org.springframework.cache.concurrent.ConcurrentMapCache;
-import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
-
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cache.Cache;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 
 /**
  * The cache behind {@code withCaching()} in the supplier chain of one service. Unlike Spring's own,
@@ -36,8 +35,7 @@ final class SupplierCache implements LoadBalancerCacheManager {
      * @param catalog returns the whole catalog in the same way. If the service has no instances,
      *     the chain may serve those of any other, so each change then empties the cache
      */
-    SupplierCache(
-            Supplier<List<?>> offer, Supplier<?> catalog, Duration maxAge, LongSupplier clock) {
+    SupplierCache(Supplier<List<?>> offer, Supplier<?> catalog, Duration maxAge, LongSupplier clock) {
         this.offer = offer;
         this.catalog = catalog;
         this.clock = clock;

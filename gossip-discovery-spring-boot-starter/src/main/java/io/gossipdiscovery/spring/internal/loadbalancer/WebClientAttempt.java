@@ -1,11 +1,9 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.loadbalancer.Request;
-
 import reactor.core.publisher.Mono;
-
-import java.util.function.Supplier;
 
 /**
  * The state of one attempt to send a {@code WebClient} request. It is stored in Reactor's context,
@@ -30,21 +28,17 @@ final class WebClientAttempt {
      * @param retry null unless this is the built-in retry
      */
     static <T> Mono<T> of(@Nullable Retry retry, Supplier<Mono<T>> exchange) {
-        return Mono.deferContextual(
-                context -> {
-                    WebClientAttempt attempt = new WebClientAttempt(retry);
-                    return exchange.get()
-                            .contextWrite(it -> it.put(WebClientAttempt.class, attempt))
-                            .doOnCancel(
-                                    () -> {
-                                        CallReporter told = attempt.reporter;
-                                        if (told != null) {
-                                            told.end(
-                                                    attempt.request,
-                                                    IncomingRequest.outcomeOfCancellation(context));
-                                        }
-                                    });
-                });
+        return Mono.deferContextual(context -> {
+            WebClientAttempt attempt = new WebClientAttempt(retry);
+            return exchange.get()
+                    .contextWrite(it -> it.put(WebClientAttempt.class, attempt))
+                    .doOnCancel(() -> {
+                        CallReporter told = attempt.reporter;
+                        if (told != null) {
+                            told.end(attempt.request, IncomingRequest.outcomeOfCancellation(context));
+                        }
+                    });
+        });
     }
 
     /**

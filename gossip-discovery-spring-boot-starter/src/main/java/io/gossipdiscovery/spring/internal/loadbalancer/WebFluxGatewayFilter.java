@@ -2,7 +2,6 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.spring.internal.loadbalancer.GatewayAttempts.Attempt;
-
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.cloud.gateway.filter.ReactiveLoadBalancerClientFilter;
@@ -13,7 +12,6 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.web.server.ServerWebExchange;
-
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -36,29 +34,15 @@ public final class WebFluxGatewayFilter implements GlobalFilter, HttpHeadersFilt
             return chain.filter(exchange);
         }
         Upload upload = new Upload(exchange.getRequest());
-        return Mono.deferContextual(
-                context ->
-                        chain.filter(
-                                        upload.isAnnounced()
-                                                ? exchange.mutate().request(upload).build()
-                                                : exchange)
-                                .doOnCancel(
-                                        () ->
-                                                end(
-                                                        attempt,
-                                                        upload.isRunning
-                                                                ? Outcome.ABANDONED
-                                                                : IncomingRequest
-                                                                        .outcomeOfCancellation(
-                                                                                context)))
-                                .doOnError(
-                                        e -> {
-                                            if (upload.isRunning
-                                                    && ClientExceptions.outcomeOf(e)
-                                                            == Outcome.TIMEOUT) {
-                                                end(attempt, Outcome.ABANDONED);
-                                            }
-                                        }));
+        return Mono.deferContextual(context -> chain.filter(
+                        upload.isAnnounced() ? exchange.mutate().request(upload).build() : exchange)
+                .doOnCancel(() -> end(
+                        attempt, upload.isRunning ? Outcome.ABANDONED : IncomingRequest.outcomeOfCancellation(context)))
+                .doOnError(e -> {
+                    if (upload.isRunning && ClientExceptions.outcomeOf(e) == Outcome.TIMEOUT) {
+                        end(attempt, Outcome.ABANDONED);
+                    }
+                }));
     }
 
     private static void end(Attempt attempt, Outcome outcome) {
@@ -77,15 +61,12 @@ public final class WebFluxGatewayFilter implements GlobalFilter, HttpHeadersFilt
         }
 
         boolean isAnnounced() {
-            return getHeaders().getContentLength() > 0
-                    || getHeaders().getFirst(HttpHeaders.TRANSFER_ENCODING) != null;
+            return getHeaders().getContentLength() > 0 || getHeaders().getFirst(HttpHeaders.TRANSFER_ENCODING) != null;
         }
 
         @Override
         public Flux<DataBuffer> getBody() {
-            return super.getBody()
-                    .doOnSubscribe(any -> isRunning = true)
-                    .doOnComplete(() -> isRunning = false);
+            return super.getBody().doOnSubscribe(any -> isRunning = true).doOnComplete(() -> isRunning = false);
         }
     }
 

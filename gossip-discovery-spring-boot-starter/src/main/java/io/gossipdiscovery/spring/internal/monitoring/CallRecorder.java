@@ -3,15 +3,13 @@ package io.gossipdiscovery.spring.internal.monitoring;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
-
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.Response;
-
-import java.time.Instant;
 
 /**
  * Reports to the {@link MissingServiceTracker} whether the load balancer found an instance for each
@@ -30,15 +28,11 @@ public final class CallRecorder implements LoadBalancerLifecycle<Object, Object,
     public void onStart(Request<Object> request) {}
 
     @Override
-    public void onStartRequest(
-            Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
+    public void onStartRequest(Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
         ServiceInstance instance = chosen == null ? null : chosen.getServer();
         if (instance != null && !balancer.isFallback(instance)) {
             boolean isOurs = instance instanceof GossipServiceInstance;
-            called.add(
-                    balancer.service(),
-                    isOurs ? Found.BY_GOSSIP : Found.IN_OTHER_REGISTRY,
-                    Instant.now());
+            called.add(balancer.service(), isOurs ? Found.BY_GOSSIP : Found.IN_OTHER_REGISTRY, Instant.now());
         }
     }
 

@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.internal.monitoring;
 import io.gossipdiscovery.internal.report.answers.MonitoredInstance;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.spi.MonitoredInstances;
-
 import java.time.Instant;
 import java.util.List;
 

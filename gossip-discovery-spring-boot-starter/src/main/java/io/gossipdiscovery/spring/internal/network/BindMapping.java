@@ -12,15 +12,13 @@ import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
-
-import org.springframework.cloud.commons.util.InetUtils;
-import org.springframework.cloud.commons.util.InetUtilsProperties;
-import org.springframework.util.StringUtils;
-
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import org.springframework.cloud.commons.util.InetUtils;
+import org.springframework.cloud.commons.util.InetUtilsProperties;
+import org.springframework.util.StringUtils;
 
 /**
  * Determines where this node listens and which address other nodes use, from the properties {@code
@@ -54,9 +52,7 @@ public final class BindMapping {
      *     node could not reach its seeds
      */
     public static BindConfig toConfig(
-            GossipDiscoveryProperties properties,
-            List<String> seeds,
-            InetUtilsProperties inetUtils) {
+            GossipDiscoveryProperties properties, List<String> seeds, InetUtilsProperties inetUtils) {
         return new BindMapping(properties).toConfig(seeds, inetUtils);
     }
 
@@ -69,16 +65,14 @@ public final class BindMapping {
         boolean isAdvertisedPort = advertisedPort >= 0 && advertisedPort <= 65535;
         return checked(
                 isAdvertisedPort ? "gossip.discovery.bind.port" : "gossip.discovery.advertise.port",
-                () ->
-                        NodeConfig.lan()
-                                .bind()
-                                .withAddress(bound.host())
-                                .withPorts(
-                                        port != null ? port : DefaultSeeds.FIRST_PORT,
-                                        port != null ? port : DefaultSeeds.LAST_PORT)
-                                .withAdvertisedAddress(
-                                        advertised.equals(bound) ? "" : advertised.host())
-                                .withAdvertisedPort(advertisedPort));
+                () -> NodeConfig.lan()
+                        .bind()
+                        .withAddress(bound.host())
+                        .withPorts(
+                                port != null ? port : DefaultSeeds.FIRST_PORT,
+                                port != null ? port : DefaultSeeds.LAST_PORT)
+                        .withAdvertisedAddress(advertised.equals(bound) ? "" : advertised.host())
+                        .withAdvertisedPort(advertisedPort));
     }
 
     /**
@@ -154,8 +148,7 @@ public final class BindMapping {
                 applications. %s
                 - Stay on this machine: remove %s.
                 - Send packets without encryption: set gossip.discovery.security.mode to 'none'. \
-                Everybody who reaches the port can then redirect calls."""
-                .formatted(EncryptionKey.HOW_TO_CREATE, property);
+                Everybody who reaches the port can then redirect calls.""".formatted(EncryptionKey.HOW_TO_CREATE, property);
     }
 
     /**
@@ -183,8 +176,7 @@ public final class BindMapping {
                             + ", which only this machine can reach, but all gossip.discovery.seeds"
                             + " are on other machines: "
                             + literals,
-                    "Set it to an address that the seeds can reach, and set"
-                            + " gossip.discovery.security.key.");
+                    "Set it to an address that the seeds can reach, and set" + " gossip.discovery.security.key.");
         }
     }
 
@@ -214,9 +206,7 @@ public final class BindMapping {
         String host = value.trim();
         try {
             // InetAddress alone would also accept an empty value, and incomplete ones such as 10.1.
-            return UrlParts.isHost(host)
-                    ? Address.of(InetAddress.getByName(host), 1)
-                    : Address.of(host, 1);
+            return UrlParts.isHost(host) ? Address.of(InetAddress.getByName(host), 1) : Address.of(host, 1);
         } catch (IllegalArgumentException | UnknownHostException e) {
             throw new InvalidGossipPropertyException(
                     property,

@@ -30,17 +30,15 @@ import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.Preset;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.internal.properties.RegistrationProperties;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.commons.util.InetUtilsProperties;
-import org.springframework.util.StringUtils;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.commons.util.InetUtilsProperties;
+import org.springframework.util.StringUtils;
 
 /** Builds the configuration of the node from the application's properties, and checks them. */
 public final class ConfigMapping {
@@ -57,24 +55,24 @@ public final class ConfigMapping {
      *
      * @throws InvalidGossipPropertyException if a property is invalid
      */
-    public static NodeConfig toConfig(
-            GossipDiscoveryProperties properties, InetUtilsProperties inetUtils) {
+    public static NodeConfig toConfig(GossipDiscoveryProperties properties, InetUtilsProperties inetUtils) {
         requireNotNegative(PREFIX + ".join.timeout", properties.join().waitingTime());
         requireNotNegative(PREFIX + ".shutdown.drain", properties.shutdown().drain());
         requireNotNegative(PREFIX + ".shutdown.grace", properties.shutdown().grace());
         requireNotNegative(
-                PREFIX + ".load-balancer.ejection-time", properties.loadBalancer().ejectionTime());
+                PREFIX + ".load-balancer.ejection-time",
+                properties.loadBalancer().ejectionTime());
 
         FallbackTemplate.expand(properties.loadBalancer().fallback(), "any");
         requireUsable(properties.registration());
-        NodeConfig preset = preset(properties.preset(), BindMapping.bound(properties).isLoopback());
+        NodeConfig preset =
+                preset(properties.preset(), BindMapping.bound(properties).isLoopback());
         List<String> seeds = seeds(properties);
-        NodeConfig config =
-                checked(PREFIX + ".cluster", () -> preset.cluster(properties.cluster()))
-                        .seeds(seeds)
-                        .bind(BindMapping.toConfig(properties, seeds, inetUtils))
-                        .labels(labels(properties))
-                        .security(SecurityMapping.toConfig(properties.security()));
+        NodeConfig config = checked(PREFIX + ".cluster", () -> preset.cluster(properties.cluster()))
+                .seeds(seeds)
+                .bind(BindMapping.toConfig(properties, seeds, inetUtils))
+                .labels(labels(properties))
+                .security(SecurityMapping.toConfig(properties.security()));
         config = tuned(config, properties);
         SecurityMapping.requireValidKeys(config);
         return config;
@@ -82,10 +80,10 @@ public final class ConfigMapping {
 
     /** Converts only the properties that a {@code NodeClient} needs: cluster, seeds and keys. */
     public static NodeConfig toReaderConfig(GossipDiscoveryProperties properties) {
-        NodeConfig config =
-                checked(PREFIX + ".cluster", () -> NodeConfig.local().cluster(properties.cluster()))
-                        .seeds(seeds(properties))
-                        .security(SecurityMapping.toConfig(properties.security()));
+        NodeConfig config = checked(
+                        PREFIX + ".cluster", () -> NodeConfig.local().cluster(properties.cluster()))
+                .seeds(seeds(properties))
+                .security(SecurityMapping.toConfig(properties.security()));
         SecurityMapping.requireValidKeys(config);
         return config;
     }
@@ -109,7 +107,8 @@ public final class ConfigMapping {
             config = override(config, FROZEN_TIMEOUT, set.suspicion().frozenTimeout());
             config = override(config, FLAP_LIMIT, set.suspicion().flapLimit());
             config = override(config, FAN_OUT, set.dissemination().fanOut());
-            config = override(config, DISSEMINATION_INTERVAL, set.dissemination().interval());
+            config =
+                    override(config, DISSEMINATION_INTERVAL, set.dissemination().interval());
             config = override(config, PACKET_BYTES, set.dissemination().packetBytes());
             config = override(config, DISSEMINATION_MODE, set.dissemination().mode());
             config = override(config, BYTES_PER_SECOND, set.dissemination().bytesPerSecond());
@@ -123,8 +122,7 @@ public final class ConfigMapping {
         }
     }
 
-    private static <T> NodeConfig override(
-            NodeConfig config, Setting<T> setting, @Nullable T value) {
+    private static <T> NodeConfig override(NodeConfig config, Setting<T> setting, @Nullable T value) {
         return value == null ? config : config.with(setting, value);
     }
 
@@ -145,8 +143,7 @@ public final class ConfigMapping {
         return seeds(PREFIX + ".join.ready-seeds", properties.join().readySeeds(), properties);
     }
 
-    private static List<String> seeds(
-            String property, List<String> given, GossipDiscoveryProperties properties) {
+    private static List<String> seeds(String property, List<String> given, GossipDiscoveryProperties properties) {
         List<String> seeds = new ArrayList<>();
         for (int i = 0; i < given.size(); i++) {
             seeds.add(seed(property + "[" + i + "]", given.get(i), properties));
@@ -154,13 +151,9 @@ public final class ConfigMapping {
         return seeds;
     }
 
-    private static String seed(
-            String property, @Nullable String given, GossipDiscoveryProperties properties) {
+    private static String seed(String property, @Nullable String given, GossipDiscoveryProperties properties) {
         String text = given == null ? "" : given.trim();
-        String seed =
-                text.startsWith(DNS)
-                        ? text.substring(DNS.length()) + ":" + ownPort(property, properties)
-                        : text;
+        String seed = text.startsWith(DNS) ? text.substring(DNS.length()) + ":" + ownPort(property, properties) : text;
         try {
             Seeds.parse(seed);
             return seed;
@@ -216,9 +209,7 @@ public final class ConfigMapping {
         }
         if (!ServiceLane.isName(lane)) {
             throw new InvalidGossipPropertyException(
-                    PREFIX + ".lane",
-                    "is '" + lane + "', which is not the name of a lane",
-                    ServiceLane.NAME_RULE);
+                    PREFIX + ".lane", "is '" + lane + "', which is not the name of a lane", ServiceLane.NAME_RULE);
         }
         if (!properties.laneServices().stream().allMatch(LaneHeaders::canName)) {
             throw new InvalidGossipPropertyException(
@@ -233,7 +224,8 @@ public final class ConfigMapping {
     private static void label(Map<String, String> labels, String name, @Nullable String value) {
         if (StringUtils.hasText(value)) {
             Map<String, String> label = Map.of(name, value);
-            labels.putAll(checked(PREFIX + "." + name, () -> NodeMetadata.first(label).labels()));
+            labels.putAll(
+                    checked(PREFIX + "." + name, () -> NodeMetadata.first(label).labels()));
         }
     }
 

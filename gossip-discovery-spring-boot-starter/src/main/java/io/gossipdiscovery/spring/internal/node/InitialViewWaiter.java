@@ -6,15 +6,6 @@ import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.model.Address;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
-import org.springframework.util.ClassUtils;
-
-import reactor.core.scheduler.Schedulers;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -22,6 +13,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import org.springframework.util.ClassUtils;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * Makes service lookups wait until a newly started node has received the cluster's member list. The
@@ -52,8 +49,7 @@ public final class InitialViewWaiter {
     public static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     private static final boolean HAS_REACTOR =
-            ClassUtils.isPresent(
-                    "reactor.core.scheduler.Schedulers", InitialViewWaiter.class.getClassLoader());
+            ClassUtils.isPresent("reactor.core.scheduler.Schedulers", InitialViewWaiter.class.getClassLoader());
 
     private static final Logger log = LoggerFactory.getLogger(InitialViewWaiter.class);
 
@@ -73,13 +69,13 @@ public final class InitialViewWaiter {
     InitialViewWaiter(RunningNode node, Duration joinTimeout, List<String> defaultSeeds) {
         this.node = node;
         this.joinTimeout = joinTimeout;
-        List<String> seeds = node.diagnostics().seeds().stream().map(SeedLookup::source).toList();
+        List<String> seeds =
+                node.diagnostics().seeds().stream().map(SeedLookup::source).toList();
         if (!seeds.isEmpty() && seeds.equals(defaultSeeds) && joinTimeout.isZero()) {
-            needsNoWarning =
-                    seeds.stream()
-                            .map(Address::parse)
-                            .filter(it -> !it.equals(node.self().address()))
-                            .allMatch(JoinGateInputs::refuses);
+            needsNoWarning = seeds.stream()
+                    .map(Address::parse)
+                    .filter(it -> !it.equals(node.self().address()))
+                    .allMatch(JoinGateInputs::refuses);
             isOver = needsNoWarning;
         }
     }
@@ -104,8 +100,7 @@ public final class InitialViewWaiter {
         if (!isOver && !isExpected()) {
             isOver = true;
         }
-        return isOver
-                && (elapsed().compareTo(limit(joinTimeout)) >= 0 || !isViewIncomplete(service));
+        return isOver && (elapsed().compareTo(limit(joinTimeout)) >= 0 || !isViewIncomplete(service));
     }
 
     /**
@@ -138,9 +133,7 @@ public final class InitialViewWaiter {
      * reached all seeds yet.
      */
     private boolean isViewIncomplete(@Nullable String service) {
-        return node.isRunning()
-                && node.diagnostics().joinStatus().lacksSeed()
-                && !knowsOtherInstance(service);
+        return node.isRunning() && node.diagnostics().joinStatus().lacksSeed() && !knowsOtherInstance(service);
     }
 
     /**
@@ -151,17 +144,10 @@ public final class InitialViewWaiter {
         Catalog catalog = node.catalog();
         return (service == null ? catalog.services() : List.of(service))
                 .stream()
-                        .flatMap(
-                                it ->
-                                        Stream.concat(
-                                                catalog.all(it).stream(),
-                                                catalog.remote(it).stream()))
-                        .anyMatch(
-                                it ->
-                                        it.isUp()
-                                                && it.isRegistered()
-                                                && (it.isExternal()
-                                                        || !it.node().equals(node.self())));
+                        .flatMap(it -> Stream.concat(catalog.all(it).stream(), catalog.remote(it).stream()))
+                        .anyMatch(it -> it.isUp()
+                                && it.isRegistered()
+                                && (it.isExternal() || !it.node().equals(node.self())));
     }
 
     private static boolean canBlock() {
@@ -178,15 +164,11 @@ public final class InitialViewWaiter {
     }
 
     private void warn(@Nullable String service) {
-        String what =
-                service == null
-                        ? "all services"
-                        : "the service '" + TextSanitizer.of(service) + "'";
+        String what = service == null ? "all services" : "the service '" + TextSanitizer.of(service) + "'";
         if (node.isRunning() && warned.size() < MAX_WARNINGS && warned.add(what)) {
             // The first node is alone, or is just meeting the second one. If it is alone because
             // its seeds fail, the core warns of that.
-            boolean mayBeFirst =
-                    isOver && (node.members().size() == 1 || !isViewIncomplete(service));
+            boolean mayBeFirst = isOver && (node.members().size() == 1 || !isViewIncomplete(service));
             log.atLevel(mayBeFirst ? Level.INFO : Level.WARN)
                     .log(
                             "A lookup of {} was answered before this node had learned the cluster from another node, so instances may be missing. {}",

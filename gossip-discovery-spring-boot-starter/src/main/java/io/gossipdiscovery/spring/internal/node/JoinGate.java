@@ -103,8 +103,7 @@ final class JoinGate {
      * @param now the time since the start of the node
      */
     Optional<Reason> reasonToWait(Facts facts, Duration now) {
-        return reasonNotJoined(facts, now)
-                .or(() -> when(isAutomatic && facts.isUnreachable(), Reason.UNREACHABLE));
+        return reasonNotJoined(facts, now).or(() -> when(isAutomatic && facts.isUnreachable(), Reason.UNREACHABLE));
     }
 
     private Optional<Reason> reasonNotJoined(Facts facts, Duration now) {
@@ -127,12 +126,12 @@ final class JoinGate {
                         Reason.READY_NODES_UNCERTAIN);
             }
             case NOT_CONFIGURED ->
-                    when(
-                            isAutomatic
-                                    && now.compareTo(SEED_WAIT) < 0
-                                    && !facts.hasView()
-                                    && (facts.areSeedsUnknown() || facts.hasUnexplainedSeed()),
-                            Reason.SEEDS_SILENT);
+                when(
+                        isAutomatic
+                                && now.compareTo(SEED_WAIT) < 0
+                                && !facts.hasView()
+                                && (facts.areSeedsUnknown() || facts.hasUnexplainedSeed()),
+                        Reason.SEEDS_SILENT);
         };
     }
 

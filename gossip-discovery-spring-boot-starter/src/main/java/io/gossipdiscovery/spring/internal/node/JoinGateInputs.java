@@ -6,7 +6,6 @@ import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.internal.node.JoinGate.ReadyNodes;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,8 +14,7 @@ import java.util.stream.Stream;
  * Supplies the facts from which {@link JoinGate} decides whether a starting application may become
  * ready. They come from the node, from DNS and from probes of the seeds.
  */
-record JoinGateInputs(RunningNode node, List<String> readySeeds, boolean hasFallback)
-        implements JoinGate.Facts {
+record JoinGateInputs(RunningNode node, List<String> readySeeds, boolean hasFallback) implements JoinGate.Facts {
 
     /**
      * The timeout for probing a seed. A machine on the same network refuses a connection within
@@ -90,8 +88,7 @@ record JoinGateInputs(RunningNode node, List<String> readySeeds, boolean hasFall
 
     private boolean isSelf(Address address) {
         Address self = node.self().address();
-        return address.equals(self)
-                || address.port() == self.port() && !self.isLoopback() && OwnAddresses.has(address);
+        return address.equals(self) || address.port() == self.port() && !self.isLoopback() && OwnAddresses.has(address);
     }
 
     private boolean isMember(Address address) {
@@ -100,7 +97,6 @@ record JoinGateInputs(RunningNode node, List<String> readySeeds, boolean hasFall
     }
 
     static boolean refuses(Address address) {
-        return TcpProbe.once(address.host(), address.port(), REFUSAL_TIMEOUT)
-                == TcpProbe.Result.REFUSED;
+        return TcpProbe.once(address.host(), address.port(), REFUSAL_TIMEOUT) == TcpProbe.Result.REFUSED;
     }
 }

@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.internal.node;
 import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
-
 import org.springframework.cloud.commons.util.InetUtilsProperties;
 import org.springframework.core.env.Environment;
 
@@ -43,8 +42,7 @@ public final class NodeConfigFactory {
         if (!isUsed || !isAgain) {
             return first;
         }
-        NodeConfig now =
-                ConfigMapping.toConfig(GossipDiscoveryProperties.current(environment), inetUtils);
+        NodeConfig now = ConfigMapping.toConfig(GossipDiscoveryProperties.current(environment), inetUtils);
         // Keep the requested ports. They are 0 (any free port) if the default ports were all in
         // use.
         BindConfig ports = first.bind();

@@ -9,13 +9,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.spring.node.GossipNode;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.boot.SpringBootVersion;
-import org.springframework.context.SmartLifecycle;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +16,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.SpringBootVersion;
+import org.springframework.context.SmartLifecycle;
 
 /**
  * Starts and stops the node with the application context.
@@ -59,10 +57,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
      *     the application context starts
      */
     public NodeLifecycle(
-            NodeConfig config,
-            Duration grace,
-            Duration joinTimeout,
-            Function<NodeConfig, RunningNode> starter) {
+            NodeConfig config, Duration grace, Duration joinTimeout, Function<NodeConfig, RunningNode> starter) {
         this.joinTimeout = joinTimeout;
         this.config = config;
         this.grace = grace;
@@ -82,8 +77,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     @Override
     public RunningNode discovery() {
         startedView();
-        return runningNode()
-                .orElseThrow(() -> new IllegalStateException("The node is not running"));
+        return runningNode().orElseThrow(() -> new IllegalStateException("The node is not running"));
     }
 
     @Override

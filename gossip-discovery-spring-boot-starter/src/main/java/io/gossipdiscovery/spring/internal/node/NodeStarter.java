@@ -4,7 +4,6 @@ import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.RunningNode;
-
 import java.util.List;
 
 /**
@@ -14,8 +13,7 @@ import java.util.List;
 @FunctionalInterface
 public interface NodeStarter {
     /** Starts nodes that use UDP and TCP sockets. */
-    NodeStarter SOCKETS =
-            (config, seeds) -> RunningNode.start(config, List.of(seeds), Network.SOCKETS);
+    NodeStarter SOCKETS = (config, seeds) -> RunningNode.start(config, List.of(seeds), Network.SOCKETS);
 
     /**
      * Starts a node and returns when its port is open.

@@ -12,7 +12,6 @@ import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.spring.internal.properties.FileProperty;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
-
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -32,21 +31,17 @@ final class SecurityMapping {
         String path = FileProperty.toPath(PREFIX + ".security.key-file", keyFile);
         return explained(
                 "security",
-                () ->
-                        NodeConfig.lan()
-                                .security()
-                                .withMode(set.mode())
-                                .withKeys(set.key())
-                                .withKeyFile(path));
+                () -> NodeConfig.lan()
+                        .security()
+                        .withMode(set.mode())
+                        .withKeys(set.key())
+                        .withKeyFile(path));
     }
 
     /** Reads the keys, so that the application does not start with an invalid one. */
     static void requireValidKeys(NodeConfig config) {
         boolean isFile = !config.security().keyFile().isBlank();
-        KeyRing keys =
-                explained(
-                        isFile ? "security.key-file" : "security.key",
-                        () -> new KeySource(config).read());
+        KeyRing keys = explained(isFile ? "security.key-file" : "security.key", () -> new KeySource(config).read());
         String lane = config.labels().get(NodeMetadata.LANE);
         if (lane != null
                 && new LaneHeaders(keys, config.bind().isLoopback())
@@ -55,10 +50,7 @@ final class SecurityMapping {
             throw new InvalidGossipPropertyException(
                     PREFIX + ".lane",
                     "is set, but beyond loopback, lanes need a key that signs their headers",
-                    "Set "
-                            + PREFIX
-                            + ".security.key in all applications. "
-                            + EncryptionKey.HOW_TO_CREATE);
+                    "Set " + PREFIX + ".security.key in all applications. " + EncryptionKey.HOW_TO_CREATE);
         }
     }
 

@@ -5,14 +5,6 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.internal.node.JoinGate.Reason;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.internal.properties.JoinProperties;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.boot.ApplicationArguments;
-import org.springframework.boot.ApplicationRunner;
-import org.springframework.core.Ordered;
-
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -21,6 +13,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.core.Ordered;
 
 /**
  * Delays the readiness of a starting application until callers can find it. If {@code join.timeout}
@@ -58,11 +56,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
     private volatile @Nullable String reasonToWait;
     private volatile boolean isOver;
 
-    public StartupJoin(
-            NodeLifecycle node,
-            JoinProperties settings,
-            List<String> readySeeds,
-            boolean hasFallback) {
+    public StartupJoin(NodeLifecycle node, JoinProperties settings, List<String> readySeeds, boolean hasFallback) {
         this.hasFallback = hasFallback;
         this.node = node;
         this.settings = settings;
@@ -116,7 +110,8 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
     }
 
     private void awaitGate(RunningNode running) {
-        boolean isAutomatic = settings.timeout() == null && !running.self().address().isLoopback();
+        boolean isAutomatic =
+                settings.timeout() == null && !running.self().address().isLoopback();
         JoinGate gate = new JoinGate(isAutomatic, node.timeSinceStart());
         JoinGateInputs facts = new JoinGateInputs(running, readySeeds, hasFallback);
         Set<Reason> logged = EnumSet.noneOf(Reason.class);
@@ -141,9 +136,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
                     && node.timeSinceStart().compareTo(recheck) < 0);
             // Even a normal join has to wait briefly, so warn only if it has made no progress.
             boolean isStuck = node.timeSinceStart().compareTo(recheck) >= 0;
-            if (isStuck
-                    && node.timeSinceStart().compareTo(QUIET_TIME) >= 0
-                    && logged.add(reason.get())) {
+            if (isStuck && node.timeSinceStart().compareTo(QUIET_TIME) >= 0 && logged.add(reason.get())) {
                 log.warn("{}", reasonToWait);
             }
         }
@@ -166,24 +159,23 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
 
     private String explain(Reason reason, RunningNode running) {
         String clear = "To become ready anyway, clear gossip.discovery.join.ready-seeds.";
-        String cause =
-                switch (reason) {
-                    case READY_NODES_NOT_JOINED ->
-                            "it has joined none of the ready nodes at %s, so they could not call it. Check that they run gossip, that it has their key and cluster name, and that no firewall or NetworkPolicy blocks port %d for UDP or TCP. %s"
-                                    .formatted(readySeeds, running.self().address().port(), clear);
-                    case NO_DNS ->
-                            "none of its seeds has an address, so it cannot tell whether other nodes are ready. Check gossip.discovery.seeds and DNS. "
-                                    + clear;
-                    case READY_NODES_UNCERTAIN ->
-                            "a seed is silent or rejects it, and the answer of DNS that no node is ready may be stale. It waits up to %d s. %s"
-                                    .formatted(JoinGate.STALE_DNS.toSeconds(), clear);
-                    case UNREACHABLE ->
-                            "the other nodes cannot reach it at %s. Behind NAT, set gossip.discovery.advertise.address and port. Otherwise, open that port for UDP and TCP. To become ready anyway, set gossip.discovery.join.timeout."
-                                    .formatted(running.self().address());
-                    case SEEDS_SILENT ->
-                            "it has found no other node, and a seed is unknown, silent or rejects it. It waits up to %d s. To change that, set gossip.discovery.join.timeout."
-                                    .formatted(JoinGate.SEED_WAIT.toSeconds());
-                };
+        String cause = switch (reason) {
+            case READY_NODES_NOT_JOINED ->
+                "it has joined none of the ready nodes at %s, so they could not call it. Check that they run gossip, that it has their key and cluster name, and that no firewall or NetworkPolicy blocks port %d for UDP or TCP. %s"
+                        .formatted(readySeeds, running.self().address().port(), clear);
+            case NO_DNS ->
+                "none of its seeds has an address, so it cannot tell whether other nodes are ready. Check gossip.discovery.seeds and DNS. "
+                        + clear;
+            case READY_NODES_UNCERTAIN ->
+                "a seed is silent or rejects it, and the answer of DNS that no node is ready may be stale. It waits up to %d s. %s"
+                        .formatted(JoinGate.STALE_DNS.toSeconds(), clear);
+            case UNREACHABLE ->
+                "the other nodes cannot reach it at %s. Behind NAT, set gossip.discovery.advertise.address and port. Otherwise, open that port for UDP and TCP. To become ready anyway, set gossip.discovery.join.timeout."
+                        .formatted(running.self().address());
+            case SEEDS_SILENT ->
+                "it has found no other node, and a seed is unknown, silent or rejects it. It waits up to %d s. To change that, set gossip.discovery.join.timeout."
+                        .formatted(JoinGate.SEED_WAIT.toSeconds());
+        };
         List<String> seeds = running.diagnostics().explainSeeds();
         return "This application is not ready, because "
                 + cause

@@ -10,13 +10,11 @@ import io.gossipdiscovery.internal.transport.TransportListener;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.node.GossipNode;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stands in for the node while gossip is switched off, so that the beans which inject it can be
@@ -46,11 +44,7 @@ public class SwitchedOffNode implements GossipNode, AutoCloseable {
     public synchronized GossipDiscovery discovery() {
         if (alone == null) {
             NodeConfig config = NodeConfig.local().cluster(cluster).seeds(List.of());
-            alone =
-                    RunningNode.start(
-                            config,
-                            List.of(),
-                            (eventLoop, ip, port) -> new Nowhere(DefaultSeeds.FIRST_PORT));
+            alone = RunningNode.start(config, List.of(), (eventLoop, ip, port) -> new Nowhere(DefaultSeeds.FIRST_PORT));
         }
         return alone;
     }

@@ -1,10 +1,5 @@
 package io.gossipdiscovery.spring.internal.properties;
 
-import org.springframework.boot.SpringBootVersion;
-import org.springframework.context.ApplicationContextInitializer;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.io.UrlResource;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -15,6 +10,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.springframework.boot.SpringBootVersion;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.io.UrlResource;
 
 /**
  * Fails the startup if an artifact of this library is built for another version of Spring Boot.
@@ -23,8 +22,7 @@ import java.util.stream.Collectors;
  * listeners of a mismatched Spring Cloud would fail with an obscure {@link NoClassDefFoundError}.
  * This class uses only APIs that exist in Spring Boot 2, 3 and 4.
  */
-final class BootVersionCheck
-        implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+final class BootVersionCheck implements ApplicationContextInitializer<ConfigurableApplicationContext> {
     /**
      * A resource that contains the artifact's name. Each artifact that is specific to a Spring Boot
      * version has one.
@@ -32,12 +30,9 @@ final class BootVersionCheck
     private static final String ARTIFACT_FILE = "META-INF/gossip-discovery-artifact.txt";
 
     private static final Artifact STARTER =
-            new Artifact(
-                    "gossip-discovery-spring-boot3-starter",
-                    "gossip-discovery-spring-boot-starter");
+            new Artifact("gossip-discovery-spring-boot3-starter", "gossip-discovery-spring-boot-starter");
     private static final Artifact BUS =
-            new Artifact(
-                    "gossip-discovery-spring-boot3-cloud-bus", "gossip-discovery-spring-cloud-bus");
+            new Artifact("gossip-discovery-spring-boot3-cloud-bus", "gossip-discovery-spring-cloud-bus");
 
     private record Artifact(String forBoot3, String forBoot4) {}
 
@@ -50,23 +45,17 @@ final class BootVersionCheck
 
     static void check(String boot, Set<String> present) {
         if (boot.matches("([12]|3\\.[0-3])\\..*")) {
-            throw new WrongVersionException(
-                    boot, "but " + STARTER.forBoot3() + " needs 3.4 or 3.5");
+            throw new WrongVersionException(boot, "but " + STARTER.forBoot3() + " needs 3.4 or 3.5");
         }
         boolean isBoot3 = boot.startsWith("3.");
         Function<Artifact, String> right = isBoot3 ? Artifact::forBoot3 : Artifact::forBoot4;
         Function<Artifact, String> wrong = isBoot3 ? Artifact::forBoot4 : Artifact::forBoot3;
-        List<Artifact> found =
-                List.of(STARTER, BUS).stream()
-                        .filter(it -> present.contains(wrong.apply(it)))
-                        .toList();
+        List<Artifact> found = List.of(STARTER, BUS).stream()
+                .filter(it -> present.contains(wrong.apply(it)))
+                .toList();
         if (!found.isEmpty()) {
             throw new WrongVersionException(
-                    boot,
-                    "so it needs "
-                            + names(found, right)
-                            + ", and must not have "
-                            + names(found, wrong));
+                    boot, "so it needs " + names(found, right) + ", and must not have " + names(found, wrong));
         }
     }
 
@@ -93,11 +82,7 @@ final class BootVersionCheck
         private static final long serialVersionUID = 1;
 
         WrongVersionException(String boot, String advice) {
-            super(
-                    "This application has Spring Boot " + boot + ", " + advice + ".",
-                    null,
-                    false,
-                    false);
+            super("This application has Spring Boot " + boot + ", " + advice + ".", null, false, false);
         }
     }
 }

@@ -1,19 +1,16 @@
 package io.gossipdiscovery.spring.internal.properties;
 
 import io.gossipdiscovery.model.Instance;
-
-import org.jspecify.annotations.Nullable;
-
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the property {@code load-balancer.fallback}, such as {@code http://{service}:8080}. */
 public final class FallbackTemplate {
-    public static final String PROPERTY =
-            GossipDiscoveryProperties.PREFIX + ".load-balancer.fallback";
+    public static final String PROPERTY = GossipDiscoveryProperties.PREFIX + ".load-balancer.fallback";
 
     private static final Pattern WITHOUT_PATH = Pattern.compile("https?://[^/?#@]+(?<!:0)/?");
 
@@ -23,8 +20,7 @@ public final class FallbackTemplate {
      * AWS, {@code metadata} and {@code instance-data} resolve to the machine's metadata server.
      */
     private static final Pattern SERVICE =
-            Pattern.compile(
-                    "(?!(localhost|metadata|instance-data)$|.*--)[a-z][a-z0-9-]{0,62}(?<!-)");
+            Pattern.compile("(?!(localhost|metadata|instance-data)$|.*--)[a-z][a-z0-9-]{0,62}(?<!-)");
 
     private FallbackTemplate() {}
 

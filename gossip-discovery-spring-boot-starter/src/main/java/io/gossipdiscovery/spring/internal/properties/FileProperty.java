@@ -1,12 +1,11 @@
 package io.gossipdiscovery.spring.internal.properties;
 
-import org.springframework.core.io.DefaultResourceLoader;
-import org.springframework.core.io.Resource;
-import org.springframework.util.ResourceUtils;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.springframework.core.io.DefaultResourceLoader;
+import org.springframework.core.io.Resource;
+import org.springframework.util.ResourceUtils;
 
 /** Lets a property that names a file take the prefixes {@code file:} and {@code classpath:}. */
 public final class FileProperty {

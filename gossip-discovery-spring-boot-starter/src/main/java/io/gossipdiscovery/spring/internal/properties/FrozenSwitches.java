@@ -2,14 +2,13 @@ package io.gossipdiscovery.spring.internal.properties;
 
 import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
-
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Stops an application that was processed ahead of time if a property asks for other beans than
@@ -18,14 +17,13 @@ import java.util.List;
  */
 public final class FrozenSwitches implements BeanFactoryPostProcessor {
     /** The properties that remove beans if they are false. */
-    private static final List<String> SWITCHES =
-            List.of(
-                    PREFIX + ".enabled",
-                    PREFIX + ".registration.enabled",
-                    PREFIX + ".load-balancer.retry",
-                    "spring.cloud.discovery.enabled",
-                    "spring.cloud.service-registry.enabled",
-                    "spring.cloud.service-registry.auto-registration.enabled");
+    private static final List<String> SWITCHES = List.of(
+            PREFIX + ".enabled",
+            PREFIX + ".registration.enabled",
+            PREFIX + ".load-balancer.retry",
+            "spring.cloud.discovery.enabled",
+            "spring.cloud.service-registry.enabled",
+            "spring.cloud.service-registry.auto-registration.enabled");
 
     private final List<String> ofBuild;
 
@@ -51,7 +49,9 @@ public final class FrozenSwitches implements BeanFactoryPostProcessor {
         // harm. With gossip, the seeds add a bean, and without it, the fallback does.
         boolean isEnabled = facts.contains(PREFIX + ".enabled is true");
         String needed = isEnabled ? PREFIX + ".join.ready-seeds" : FallbackTemplate.PROPERTY;
-        if (!binder.bind(needed, Bindable.listOf(String.class)).orElseGet(List::of).isEmpty()) {
+        if (!binder.bind(needed, Bindable.listOf(String.class))
+                .orElseGet(List::of)
+                .isEmpty()) {
             facts.add(needed + " is set");
         }
         return facts;

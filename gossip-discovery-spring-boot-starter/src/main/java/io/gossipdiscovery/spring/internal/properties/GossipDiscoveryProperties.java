@@ -2,7 +2,9 @@ package io.gossipdiscovery.spring.internal.properties;
 
 import io.gossipdiscovery.config.DisseminationMode;
 import io.gossipdiscovery.internal.config.SecurityMode;
-
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
@@ -12,10 +14,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
-
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 
 /**
  * Properties under {@code gossip.discovery}. Unset probe, suspicion, dissemination and sync
@@ -160,7 +158,9 @@ public record GossipDiscoveryProperties(
      * @param port Port for UDP and TCP. 0 is a random port. Default is the first free port from
      *     7946 to 7955.
      */
-    public record Bind(@DefaultValue("127.0.0.1") String address, @Nullable Integer port) {}
+    public record Bind(
+            @DefaultValue("127.0.0.1") String address,
+            @Nullable Integer port) {}
 
     /**
      * Address and port at which other nodes reach this one.
@@ -170,7 +170,8 @@ public record GossipDiscoveryProperties(
      * @param port Port at which other nodes reach this one, for example behind a port mapping.
      *     Default is the bound port.
      */
-    public record Advertise(@Nullable String address, @DefaultValue("0") int port) {}
+    public record Advertise(
+            @Nullable String address, @DefaultValue("0") int port) {}
 
     /**
      * Health component 'gossip'.
@@ -222,7 +223,8 @@ public record GossipDiscoveryProperties(
      *     tell them that this node is leaving.
      */
     public record Shutdown(
-            @DefaultValue("2s") Duration drain, @DefaultValue("3s") Duration grace) {}
+            @DefaultValue("2s") Duration drain,
+            @DefaultValue("3s") Duration grace) {}
 
     /**
      * Which instances Spring Cloud LoadBalancer may choose.
@@ -271,7 +273,9 @@ public record GossipDiscoveryProperties(
      *     change in any release.
      */
     public record Probe(
-            @Nullable Duration interval, @Nullable Duration timeout, @Nullable Integer lifelines) {}
+            @Nullable Duration interval,
+            @Nullable Duration timeout,
+            @Nullable Integer lifelines) {}
 
     /**
      * A member that fails a probe is suspected, and is declared dead unless it replies in time.

@@ -8,7 +8,8 @@ import java.util.function.Supplier;
  * property, the problem and the fix instead of a stack trace.
  */
 public final class InvalidGossipPropertyException extends RuntimeException {
-    @Serial private static final long serialVersionUID = 1;
+    @Serial
+    private static final long serialVersionUID = 1;
 
     private final String fix;
 

@@ -4,8 +4,7 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /** Shows which property is invalid, and what to write instead. */
-final class InvalidGossipPropertyFailureAnalyzer
-        extends AbstractFailureAnalyzer<InvalidGossipPropertyException> {
+final class InvalidGossipPropertyFailureAnalyzer extends AbstractFailureAnalyzer<InvalidGossipPropertyException> {
 
     @Override
     protected FailureAnalysis analyze(Throwable rootFailure, InvalidGossipPropertyException cause) {

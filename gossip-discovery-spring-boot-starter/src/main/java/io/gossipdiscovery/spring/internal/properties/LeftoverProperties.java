@@ -3,7 +3,11 @@ package io.gossipdiscovery.spring.internal.properties;
 import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.spring.spi.RegistryMerger;
-
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -11,12 +15,6 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.Environment;
-
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 
 /**
  * Warns of the properties of another registry that describe the registration, and whose replacement
@@ -26,8 +24,7 @@ public final class LeftoverProperties {
 
     private static final Logger log = LoggerFactory.getLogger(LeftoverProperties.class);
 
-    private static final ConfigurationPropertyName METADATA =
-            ConfigurationPropertyName.of(PREFIX + ".metadata");
+    private static final ConfigurationPropertyName METADATA = ConfigurationPropertyName.of(PREFIX + ".metadata");
 
     private final Binder binder;
     private final Set<ConfigurationPropertyName> names = new HashSet<>();
@@ -35,13 +32,11 @@ public final class LeftoverProperties {
 
     private LeftoverProperties(Environment environment) {
         binder = Binder.get(environment);
-        ConfigurationPropertySources.get(environment)
-                .forEach(
-                        source -> {
-                            if (source instanceof IterableConfigurationPropertySource listed) {
-                                listed.forEach(names::add);
-                            }
-                        });
+        ConfigurationPropertySources.get(environment).forEach(source -> {
+            if (source instanceof IterableConfigurationPropertySource listed) {
+                listed.forEach(names::add);
+            }
+        });
     }
 
     /** Logs one warning if there are such properties. */
@@ -60,14 +55,9 @@ public final class LeftoverProperties {
         LeftoverProperties it = new LeftoverProperties(environment);
 
         String eureka = "eureka.instance.";
+        it.value(eureka + (it.isSet(eureka + "prefer-ip-address") ? "ip-address" : "hostname"), "registration.host");
         it.value(
-                eureka + (it.isSet(eureka + "prefer-ip-address") ? "ip-address" : "hostname"),
-                "registration.host");
-        it.value(
-                eureka
-                        + (it.isSet(eureka + "secure-port-enabled")
-                                ? "secure-port"
-                                : "non-secure-port"),
+                eureka + (it.isSet(eureka + "secure-port-enabled") ? "secure-port" : "non-secure-port"),
                 "registration.port");
         it.value(eureka + "secure-port-enabled", "registration.scheme");
         it.value(eureka + "virtual-host-name", "service-name");
@@ -75,9 +65,7 @@ public final class LeftoverProperties {
         it.metadata(eureka + "metadata-map");
 
         String consul = "spring.cloud.consul.discovery.";
-        it.value(
-                consul + (it.isSet(consul + "prefer-ip-address") ? "ip-address" : "hostname"),
-                "registration.host");
+        it.value(consul + (it.isSet(consul + "prefer-ip-address") ? "ip-address" : "hostname"), "registration.host");
         it.value(consul + "port", "registration.port");
         it.value(consul + "scheme", "registration.scheme");
         it.value(consul + "service-name", "service-name");
@@ -102,10 +90,8 @@ public final class LeftoverProperties {
 
     private void value(String old, String replacement) {
         String value = valueOf(old);
-        boolean isDefault =
-                value.equals("http")
-                        || value.equalsIgnoreCase(valueOf("spring.application.name"))
-                                && replacement.equals("service-name");
+        boolean isDefault = value.equals("http")
+                || value.equalsIgnoreCase(valueOf("spring.application.name")) && replacement.equals("service-name");
         if (isSet(old) && !isDefault && !isSet(PREFIX + "." + replacement)) {
             found.add(old + " -> " + replacement);
         }
@@ -123,9 +109,8 @@ public final class LeftoverProperties {
                 && !value.equals(usual)
                 && !valueOf(PREFIX + ".cluster").toLowerCase(Locale.ROOT).contains(name)
                 && !isSet(PREFIX + ".lane")) {
-            found.add(
-                    old
-                            + " -> cluster or lane (it no longer keeps this instance apart from the others of its cluster)");
+            found.add(old
+                    + " -> cluster or lane (it no longer keeps this instance apart from the others of its cluster)");
         }
     }
 
@@ -135,16 +120,11 @@ public final class LeftoverProperties {
         if (!names.contains(METADATA.append("zone"))) {
             value(old + ".zone", "zone");
         }
-        boolean lacksEntry =
-                names.stream()
-                        .filter(map::isAncestorOf)
-                        .map(it -> METADATA.append(it.subName(map.getNumberOfElements())))
-                        .filter(
-                                it ->
-                                        !it.equals(METADATA.append("zone"))
-                                                && !it.equals(
-                                                        METADATA.append(RegistryMerger.ID_KEY)))
-                        .anyMatch(it -> !names.contains(it));
+        boolean lacksEntry = names.stream()
+                .filter(map::isAncestorOf)
+                .map(it -> METADATA.append(it.subName(map.getNumberOfElements())))
+                .filter(it -> !it.equals(METADATA.append("zone")) && !it.equals(METADATA.append(RegistryMerger.ID_KEY)))
+                .anyMatch(it -> !names.contains(it));
         if (lacksEntry) {
             found.add(old + ".* -> metadata.* (with the same keys)");
         }

@@ -5,7 +5,8 @@ import java.io.Serial;
 /** Reports that an application needs one of our optional modules, but does not have it. */
 public final class MissingModuleException extends RuntimeException {
 
-    @Serial private static final long serialVersionUID = 1;
+    @Serial
+    private static final long serialVersionUID = 1;
 
     private final String problem;
     private final String fix;
@@ -19,9 +20,8 @@ public final class MissingModuleException extends RuntimeException {
      */
     public MissingModuleException(String problem, String artifact, String alternative) {
         this.problem = problem + ".";
-        this.fix =
-                "Add the dependency io.gossipdiscovery:%s, and do not exclude its auto-configuration. %s"
-                        .formatted(artifact, alternative);
+        this.fix = "Add the dependency io.gossipdiscovery:%s, and do not exclude its auto-configuration. %s"
+                .formatted(artifact, alternative);
     }
 
     @Override

@@ -1,16 +1,14 @@
 package io.gossipdiscovery.spring.internal.properties;
 
 import io.gossipdiscovery.internal.config.BindConfig;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.core.env.Environment;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
 
 /**
  * Detects properties that keep an application out of another registry, such as {@code
@@ -66,8 +64,7 @@ public enum OldRegistryOptOutCheck {
      * Matches the values that opt out of getting calls: anything that Spring converts to false, a
      * weight of zero, and statuses such as DOWN.
      */
-    private static final Pattern OFF =
-            Pattern.compile("false|off|no|0(\\.0*)?|starting|down|unknown");
+    private static final Pattern OFF = Pattern.compile("false|off|no|0(\\.0*)?|starting|down|unknown");
 
     private static final Pattern OUT_OF_SERVICE = Pattern.compile("out.?of.?service");
 
@@ -102,8 +99,7 @@ public enum OldRegistryOptOutCheck {
         properties.stream()
                 .filter(property -> OFF.matcher(value(binder, property)).matches())
                 .findFirst()
-                .ifPresent(
-                        property -> report(property, value(binder, property), bind.isLoopback()));
+                .ifPresent(property -> report(property, value(binder, property), bind.isLoopback()));
     }
 
     /**
@@ -125,40 +121,27 @@ public enum OldRegistryOptOutCheck {
         Matcher product = PRODUCT.matcher(registry.getName());
         return product.find()
                 && REGISTRATION.properties.stream()
-                        .anyMatch(
-                                it ->
-                                        it.contains(product.group())
-                                                && OFF.matcher(value(binder, it)).matches());
+                        .anyMatch(it -> it.contains(product.group())
+                                && OFF.matcher(value(binder, it)).matches());
     }
 
     private void report(String property, String value, boolean isLoopback) {
         String problem =
-                "is "
-                        + value
-                        + ", but that does not apply to gossip, so this application would still "
-                        + effect;
-        String fix =
-                "If it must not %1$s, set %2$s=%4$s. If it should, set %2$s=%5$s, or remove %3$s."
-                        .formatted(
-                                effect,
-                                gossipProperty,
-                                property,
-                                this == INITIAL_STATUS ? "out-of-service" : "false",
-                                this == INITIAL_STATUS ? "up" : "true");
+                "is " + value + ", but that does not apply to gossip, so this application would still " + effect;
+        String fix = "If it must not %1$s, set %2$s=%4$s. If it should, set %2$s=%5$s, or remove %3$s."
+                .formatted(
+                        effect,
+                        gossipProperty,
+                        property,
+                        this == INITIAL_STATUS ? "out-of-service" : "false",
+                        this == INITIAL_STATUS ? "up" : "true");
         if (!isLoopback) {
             throw new InvalidGossipPropertyException(property, problem, fix);
         }
-        log.warn(
-                "{} {}. {} Beyond loopback, the application would not start.",
-                property,
-                problem,
-                fix);
+        log.warn("{} {}. {} Beyond loopback, the application would not start.", property, problem, fix);
     }
 
     private static String value(Binder binder, String property) {
-        return binder.bind(property, String.class)
-                .orElseGet(() -> "")
-                .strip()
-                .toLowerCase(Locale.ROOT);
+        return binder.bind(property, String.class).orElseGet(() -> "").strip().toLowerCase(Locale.ROOT);
     }
 }

@@ -16,16 +16,13 @@ import org.springframework.core.env.Environment;
  */
 final class PropertiesAotProcessor implements BeanFactoryInitializationAotProcessor {
     /** JNDI derives the name of this class from the scheme of a {@code dns:} URL. */
-    private static final TypeReference DNS_PROVIDER =
-            TypeReference.of("com.sun.jndi.url.dns.dnsURLContextFactory");
+    private static final TypeReference DNS_PROVIDER = TypeReference.of("com.sun.jndi.url.dns.dnsURLContextFactory");
 
     @Override
-    public BeanFactoryInitializationAotContribution processAheadOfTime(
-            ConfigurableListableBeanFactory beans) {
-        Class<?>[] eventTypes =
-                Binder.get(beans.getBean("environment", Environment.class))
-                        .bind(GossipDiscoveryProperties.PREFIX + ".event-types", Class[].class)
-                        .orElseGet(() -> new Class<?>[0]);
+    public BeanFactoryInitializationAotContribution processAheadOfTime(ConfigurableListableBeanFactory beans) {
+        Class<?>[] eventTypes = Binder.get(beans.getBean("environment", Environment.class))
+                .bind(GossipDiscoveryProperties.PREFIX + ".event-types", Class[].class)
+                .orElseGet(() -> new Class<?>[0]);
         return (generation, code) -> {
             ReflectionHints hints = generation.getRuntimeHints().reflection();
             new BindingReflectionHintsRegistrar().registerReflectionHints(hints, eventTypes);

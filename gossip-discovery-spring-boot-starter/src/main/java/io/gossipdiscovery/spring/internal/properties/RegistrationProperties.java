@@ -1,9 +1,8 @@
 package io.gossipdiscovery.spring.internal.properties;
 
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
-
-import java.time.Duration;
 
 /**
  * How this application registers itself.

@@ -1,9 +1,8 @@
 package io.gossipdiscovery.spring.internal.properties;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
-
-import java.util.Map;
 
 /**
  * An additional service of this process, such as a gRPC server. It has the status of the

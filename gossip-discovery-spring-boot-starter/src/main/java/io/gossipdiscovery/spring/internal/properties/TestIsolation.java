@@ -2,6 +2,10 @@ package io.gossipdiscovery.spring.internal.properties;
 
 import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
@@ -14,11 +18,6 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Set;
-import java.util.UUID;
-
 /**
  * Keeps each test in its own cluster, so that tests do not join other applications. A test can opt
  * out by {@linkplain #clusterOfTest setting a cluster name}, in which case the application's
@@ -26,8 +25,7 @@ import java.util.UUID;
  */
 public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     /** Property that Spring Boot sets in the environment of every {@code @SpringBootTest}. */
-    static final String SPRING_BOOT_TEST =
-            "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
+    static final String SPRING_BOOT_TEST = "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
 
     /** Name of the property source that connects a test to a cluster in memory. */
     public static final String MEMORY_CLUSTER_SOURCE = "gossipTest";
@@ -46,8 +44,7 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     private static final String BIND_PORT = PREFIX + ".bind.port";
 
     @Override
-    public void postProcessEnvironment(
-            ConfigurableEnvironment environment, SpringApplication application) {
+    public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
         if (environment.getProperty(SPRING_BOOT_TEST, Boolean.class, false)) {
             isolate(environment);
         }
@@ -69,10 +66,8 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     /** Returns whether Spring's test support has called the current code. */
     public static boolean isInTest() {
         return StackWalker.getInstance()
-                .walk(
-                        frames ->
-                                frames.map(StackWalker.StackFrame::getClassName)
-                                        .anyMatch(TestIsolation::isTestSupport));
+                .walk(frames ->
+                        frames.map(StackWalker.StackFrame::getClassName).anyMatch(TestIsolation::isTestSupport));
     }
 
     private static boolean isTestSupport(String className) {
@@ -87,9 +82,7 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     public static void isolate(ConfigurableEnvironment environment) {
         MutablePropertySources sources = environment.getPropertySources();
         if (!isSet(environment, "spring.application.name") && !isSet(environment, SERVICE_NAME)) {
-            sources.addLast(
-                    new MapPropertySource(
-                            "gossipDiscoveryTestName", Map.of(SERVICE_NAME, "application")));
+            sources.addLast(new MapPropertySource("gossipDiscoveryTestName", Map.of(SERVICE_NAME, "application")));
         }
         if (sources.contains(MEMORY_CLUSTER_SOURCE)) {
             return;
@@ -104,8 +97,7 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
             sources.addFirst(new MapPropertySource(ISOLATING_SOURCE, settings));
             return;
         }
-        sources.addFirst(
-                new MapPropertySource("gossipDiscoveryTestCluster", Map.of(CLUSTER, cluster)));
+        sources.addFirst(new MapPropertySource("gossipDiscoveryTestCluster", Map.of(CLUSTER, cluster)));
         if (!isSet(environment, SEEDS)) {
             Map<String, Object> defaults = Map.of(SEEDS, "", BIND_PORT, 0);
             sources.addLast(new MapPropertySource("gossipDiscoveryTestDefaults", defaults));
@@ -153,6 +145,8 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
     }
 
     private static boolean isSet(ConfigurableEnvironment environment, String property) {
-        return Binder.get(environment).bind(property, Bindable.listOf(String.class)).isBound();
+        return Binder.get(environment)
+                .bind(property, Bindable.listOf(String.class))
+                .isBound();
     }
 }

@@ -2,6 +2,12 @@ package io.gossipdiscovery.spring.internal.properties;
 
 import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
@@ -16,13 +22,6 @@ import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
-
 /**
  * A name below {@code gossip.discovery} that Spring Boot's binder matches with no property. Its
  * value is not stored, because it may be a secret.
@@ -35,8 +34,7 @@ record UnboundProperty(String name, String source) {
     private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of(PREFIX);
 
     private static final Pattern SECURITY_WORD =
-            Pattern.compile(
-                    "(?i)secur|secret|passw|key|token|cert|trust|crypt|verif|bundle|tls|[._-]ssl");
+            Pattern.compile("(?i)secur|secret|passw|key|token|cert|trust|crypt|verif|bundle|tls|[._-]ssl");
 
     /**
      * Matches the environment variables that Kubernetes generates for each service, as {@code
@@ -44,8 +42,7 @@ record UnboundProperty(String name, String source) {
      * is recognized by its value.
      */
     private static final Pattern SERVICE_VARIABLE =
-            Pattern.compile(
-                    "\\w+_(SERVICE_(HOST|PORT\\w*)=|PORT_\\d+_(TCP|UDP|SCTP)\\w*=|PORT=(tcp|udp|sctp)://).*");
+            Pattern.compile("\\w+_(SERVICE_(HOST|PORT\\w*)=|PORT_\\d+_(TCP|UDP|SCTP)\\w*=|PORT=(tcp|udp|sctp)://).*");
 
     /**
      * Matches a secret inside a property name. A value becomes part of the name if the user
@@ -75,7 +72,8 @@ record UnboundProperty(String name, String source) {
     }
 
     private static List<UnboundProperty> findIn(IterableConfigurationPropertySource source) {
-        List<ConfigurationPropertyName> names = source.stream().filter(ROOT::isAncestorOf).toList();
+        List<ConfigurationPropertyName> names =
+                source.stream().filter(ROOT::isAncestorOf).toList();
         if (names.isEmpty()) {
             return List.of();
         }
@@ -88,17 +86,14 @@ record UnboundProperty(String name, String source) {
                 .toList();
     }
 
-    private static UnboundProperty of(
-            ConfigurationPropertySource source, ConfigurationPropertyName name) {
-        String sourceName =
-                source.getUnderlyingSource() instanceof PropertySource<?> it ? it.getName() : "";
+    private static UnboundProperty of(ConfigurationPropertySource source, ConfigurationPropertyName name) {
+        String sourceName = source.getUnderlyingSource() instanceof PropertySource<?> it ? it.getName() : "";
         return new UnboundProperty(
                 SECRET_IN_NAME.matcher(asWritten(source, name)).replaceAll("******"),
                 SECRET_IN_SOURCE.matcher(sourceName).replaceAll("******"));
     }
 
-    private static boolean isServiceVariable(
-            ConfigurationPropertySource source, ConfigurationPropertyName name) {
+    private static boolean isServiceVariable(ConfigurationPropertySource source, ConfigurationPropertyName name) {
         ConfigurationProperty property = source.getConfigurationProperty(name);
         return property != null
                 && SERVICE_VARIABLE
@@ -106,8 +101,7 @@ record UnboundProperty(String name, String source) {
                         .matches();
     }
 
-    private static String asWritten(
-            ConfigurationPropertySource source, ConfigurationPropertyName name) {
+    private static String asWritten(ConfigurationPropertySource source, ConfigurationPropertyName name) {
         ConfigurationProperty property = source.getConfigurationProperty(name);
         // The origin of an entry in SPRING_APPLICATION_JSON is that variable, not the entry.
         return property != null
@@ -147,8 +141,7 @@ record UnboundProperty(String name, String source) {
         }
 
         @Override
-        public <T> Bindable<T> onStart(
-                ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
+        public <T> Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
             ConfigurationProperty property = source.getConfigurationProperty(name);
             // A group takes no value, but YAML gives it an empty one if it has no entries.
             boolean isGroup = target.getType().toClass().isRecord();
@@ -161,10 +154,7 @@ record UnboundProperty(String name, String source) {
         /** Ignores an invalid value, which is reported when the property is bound for use. */
         @Override
         public @Nullable Object onFailure(
-                ConfigurationPropertyName name,
-                Bindable<?> target,
-                BindContext context,
-                Exception error) {
+                ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error) {
             return null;
         }
 

@@ -2,6 +2,11 @@ package io.gossipdiscovery.spring.internal.properties;
 
 import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactoryInitializer;
@@ -15,12 +20,6 @@ import org.springframework.boot.context.properties.source.IterableConfigurationP
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
-
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Fails the startup if a property of security or of lanes would have no effect. Other unknown
@@ -50,10 +49,9 @@ public final class UnknownPropertiesCheck implements BeanFactoryInitializer<List
     public UnknownPropertiesCheck(ConfigurableApplicationContext context) {
         this.context = context;
         ApplicationContext parent = context.getParent();
-        UnknownPropertiesCheck ofParent =
-                parent == null
-                        ? null
-                        : parent.getBeanProvider(UnknownPropertiesCheck.class).getIfUnique();
+        UnknownPropertiesCheck ofParent = parent == null
+                ? null
+                : parent.getBeanProvider(UnknownPropertiesCheck.class).getIfUnique();
         this.reported = ofParent == null ? ConcurrentHashMap.newKeySet() : ofParent.reported;
     }
 
@@ -95,10 +93,7 @@ public final class UnknownPropertiesCheck implements BeanFactoryInitializer<List
                     security.get(0).name(),
                     "looks like a security property, but there is no property with this name. The application would run without the protection that it is meant to give",
                     security.stream()
-                            .map(
-                                    it ->
-                                            "In \"%s\", correct or remove %s."
-                                                    .formatted(it.source(), it.name()))
+                            .map(it -> "In \"%s\", correct or remove %s.".formatted(it.source(), it.name()))
                             .collect(Collectors.joining(System.lineSeparator())));
         }
     }
@@ -108,11 +103,10 @@ public final class UnknownPropertiesCheck implements BeanFactoryInitializer<List
      * indentation in YAML can move it there.
      */
     public static void requireNoKeyInMetadata(Environment environment) {
-        List<ConfigurationPropertyName> suspicious =
-                UnboundProperty.sourcesOf(environment)
-                        .flatMap(IterableConfigurationPropertySource::stream)
-                        .filter(name -> KEY_IN_METADATA.matcher(name.toString()).matches())
-                        .toList();
+        List<ConfigurationPropertyName> suspicious = UnboundProperty.sourcesOf(environment)
+                .flatMap(IterableConfigurationPropertySource::stream)
+                .filter(name -> KEY_IN_METADATA.matcher(name.toString()).matches())
+                .toList();
         Binder binder = Binder.get(environment);
         for (ConfigurationPropertyName name : suspicious) {
             if (KEY.matcher(binder.bind(name, Bindable.of(String.class)).orElseGet(() -> ""))

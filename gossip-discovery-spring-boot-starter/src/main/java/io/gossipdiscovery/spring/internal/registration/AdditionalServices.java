@@ -9,9 +9,6 @@ import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.internal.properties.ServiceProperties;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-
-import org.springframework.util.StringUtils;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.springframework.util.StringUtils;
 
 /** Creates the registrations of {@code gossip.discovery.services}, such as a gRPC server. */
 final class AdditionalServices {
@@ -48,17 +46,12 @@ final class AdditionalServices {
             String scheme = service.scheme().toLowerCase(Locale.ROOT);
             Map<String, String> metadata = new TreeMap<>(service.metadata());
             metadata.put(GossipServiceInstance.SCHEME, scheme);
-            GossipRegistration registration =
-                    checked(
-                            property,
-                            () ->
-                                    new GossipRegistration(
-                                            Instance.of(name, id, main.host(), service.port())
-                                                    .withSecure(SCHEMES_WITH_TLS.contains(scheme))
-                                                    .withVersion(main.version())
-                                                    .withMetadata(
-                                                            ApplicationInstance.metadata(
-                                                                    properties, metadata))));
+            GossipRegistration registration = checked(
+                    property,
+                    () -> new GossipRegistration(Instance.of(name, id, main.host(), service.port())
+                            .withSecure(SCHEMES_WITH_TLS.contains(scheme))
+                            .withVersion(main.version())
+                            .withMetadata(ApplicationInstance.metadata(properties, metadata))));
             if (!keys.add(registration.instance().key())) {
                 throw new InvalidGossipPropertyException(
                         property + ".id",
@@ -72,17 +65,13 @@ final class AdditionalServices {
 
     /** Applies the metadata in changed properties to those services that are already registered. */
     static void refreshMetadata(
-            GossipDiscoveryProperties properties,
-            Instance main,
-            List<GossipRegistration> registrations) {
+            GossipDiscoveryProperties properties, Instance main, List<GossipRegistration> registrations) {
         for (GossipRegistration changed : create(properties, main)) {
             for (GossipRegistration registration : registrations) {
                 if (registration.instance().key().equals(changed.instance().key())) {
                     // The scheme is part of the address, although it is stored as metadata.
                     Instance refreshed =
-                            changed.instance()
-                                    .withMetadata(
-                                            GossipServiceInstance.SCHEME, registration.getScheme());
+                            changed.instance().withMetadata(GossipServiceInstance.SCHEME, registration.getScheme());
                     RegistrationState.of(registration).refreshMetadata(refreshed.metadata());
                 }
             }

@@ -12,15 +12,13 @@ import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.internal.properties.RegistrationProperties.Scheme;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.core.env.Environment;
-import org.springframework.util.StringUtils;
-
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /** Builds this application's service {@link Instance} from its properties. */
 final class ApplicationInstance {
@@ -49,38 +47,25 @@ final class ApplicationInstance {
             Address node,
             WebServer server,
             String suffix) {
-        String id =
-                StringUtils.hasText(properties.instanceId())
-                        ? properties.instanceId()
-                        : service + "-" + suffix;
+        String id = StringUtils.hasText(properties.instanceId()) ? properties.instanceId() : service + "-" + suffix;
         Integer port = properties.registration().port();
-        Instance instance =
-                checked(
-                        PREFIX + ".instance-id",
-                        () ->
-                                Instance.of(
-                                        service,
-                                        id,
-                                        host(properties, node, server),
-                                        port == null ? server.port() : port));
+        Instance instance = checked(
+                PREFIX + ".instance-id",
+                () -> Instance.of(service, id, host(properties, node, server), port == null ? server.port() : port));
         return checked(
                 PREFIX + ".metadata",
-                () ->
-                        instance.withStatus(InstanceStatus.STARTING)
-                                .withSecure(isSecure(properties, server))
-                                .withVersion(
-                                        environment.getProperty("spring.application.version", ""))
-                                .withMetadata(metadata(properties, properties.metadata())));
+                () -> instance.withStatus(InstanceStatus.STARTING)
+                        .withSecure(isSecure(properties, server))
+                        .withVersion(environment.getProperty("spring.application.version", ""))
+                        .withMetadata(metadata(properties, properties.metadata())));
     }
 
     /** Adds region and zone to the metadata of an instance. */
-    static SortedMap<String, String> metadata(
-            GossipDiscoveryProperties properties, Map<String, String> given) {
+    static SortedMap<String, String> metadata(GossipDiscoveryProperties properties, Map<String, String> given) {
         SortedMap<String, String> metadata = new TreeMap<>(given);
         // Restore the key API_VERSION, which Spring Boot turns into api.version if it comes from an
         // environment variable.
-        Optional.ofNullable(given.get("api.version"))
-                .ifPresent(it -> metadata.putIfAbsent("API_VERSION", it));
+        Optional.ofNullable(given.get("api.version")).ifPresent(it -> metadata.putIfAbsent("API_VERSION", it));
         if (StringUtils.hasText(properties.region())) {
             metadata.putIfAbsent(REGION, properties.region());
         }
@@ -115,8 +100,7 @@ final class ApplicationInstance {
     }
 
     /** Returns the service name if it is valid, and otherwise Spring Boot's default name. */
-    static String serviceNameOrDefault(
-            GossipDiscoveryProperties properties, Environment environment) {
+    static String serviceNameOrDefault(GossipDiscoveryProperties properties, Environment environment) {
         try {
             return serviceName(properties, environment);
         } catch (InvalidGossipPropertyException e) {
@@ -133,15 +117,12 @@ final class ApplicationInstance {
             throw new InvalidGossipPropertyException(
                     NAME,
                     "is not set, so callers could not find this application",
-                    "Set it. If this application only calls others, set "
-                            + PREFIX
-                            + ".registration.enabled to false.");
+                    "Set it. If this application only calls others, set " + PREFIX + ".registration.enabled to false.");
         }
         return requireHost(NAME, name);
     }
 
-    private static String host(
-            GossipDiscoveryProperties properties, Address node, WebServer server) {
+    private static String host(GossipDiscoveryProperties properties, Address node, WebServer server) {
         String given = properties.registration().host();
         if (!StringUtils.hasText(given)) {
             Address own = server.address();
@@ -162,9 +143,7 @@ final class ApplicationInstance {
      */
     static boolean isReachable(Address server, Address node) {
         return node.isLoopback()
-                || !server.isLoopback()
-                        && !server.inet().isLinkLocalAddress()
-                        && BindMapping.isThisMachine(node);
+                || !server.isLoopback() && !server.inet().isLinkLocalAddress() && BindMapping.isThisMachine(node);
     }
 
     private static boolean isSecure(GossipDiscoveryProperties properties, WebServer server) {

@@ -12,7 +12,12 @@ import io.gossipdiscovery.spring.internal.properties.RegistrationProperties.Init
 import io.gossipdiscovery.spring.internal.properties.UnknownPropertiesCheck;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.gossipdiscovery.spring.spi.StatusOverride;
-
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,13 +31,6 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.Ordered;
 import org.springframework.util.StringUtils;
-
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Registers this application after its web server has started. Callers see it as {@code STARTING}
@@ -162,10 +160,7 @@ public final class GossipAutoServiceRegistration
             setReadiness(InstanceStatus.DRAINING);
             ScheduledExecutorService timer = DaemonThreads.named("gossip-status-timer");
             graceTimer = timer;
-            timer.schedule(
-                    () -> endGracePeriod(timer),
-                    HealthStatusTracker.GRACE_SECONDS,
-                    TimeUnit.SECONDS);
+            timer.schedule(() -> endGracePeriod(timer), HealthStatusTracker.GRACE_SECONDS, TimeUnit.SECONDS);
         }
     }
 
@@ -185,15 +180,8 @@ public final class GossipAutoServiceRegistration
      */
     private static boolean isContextClosing() {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(
-                        frames ->
-                                frames.anyMatch(
-                                        frame ->
-                                                frame.getMethodName().equals("doClose")
-                                                        && ApplicationContext.class
-                                                                .isAssignableFrom(
-                                                                        frame
-                                                                                .getDeclaringClass())));
+                .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("doClose")
+                        && ApplicationContext.class.isAssignableFrom(frame.getDeclaringClass())));
     }
 
     /** Runs first, so peers learn that this instance is ready before its readiness probe passes. */
@@ -250,8 +238,7 @@ public final class GossipAutoServiceRegistration
         }
         try {
             UnknownPropertiesCheck.requireNoKeyInMetadata(context.getEnvironment());
-            GossipDiscoveryProperties now =
-                    GossipDiscoveryProperties.current(context.getEnvironment());
+            GossipDiscoveryProperties now = GossipDiscoveryProperties.current(context.getEnvironment());
             RegistrationState.of(main).refreshMetadata(own.metadata(now));
             AdditionalServices.refreshMetadata(now, main.instance(), registrations);
         } catch (RuntimeException e) {
@@ -288,9 +275,7 @@ public final class GossipAutoServiceRegistration
     private synchronized List<GossipRegistration> createRegistrations() {
         Instance.Key before = main.instance().key();
         GossipDiscoveryProperties current =
-                hasStarted
-                        ? GossipDiscoveryProperties.current(context.getEnvironment())
-                        : properties;
+                hasStarted ? GossipDiscoveryProperties.current(context.getEnvironment()) : properties;
         Instance instance = own.describe(main, current);
         List<GossipRegistration> created = new ArrayList<>();
         if (instance.port() > 0) {
@@ -305,8 +290,7 @@ public final class GossipAutoServiceRegistration
 
     private void prepare(GossipRegistration registration) {
         RegistrationState.of(registration).setStatus(status());
-        registry.forbiddenHost(registration.instance())
-                .ifPresent(GossipAutoServiceRegistration::refuse);
+        registry.forbiddenHost(registration.instance()).ifPresent(GossipAutoServiceRegistration::refuse);
     }
 
     private synchronized void register(List<GossipRegistration> created) {
@@ -330,9 +314,7 @@ public final class GossipAutoServiceRegistration
             log.info(
                     "Registered {}{}",
                     StringUtils.collectionToDelimitedString(created, ", "),
-                    StringUtils.hasText(properties.lane())
-                            ? " in the lane " + properties.lane()
-                            : "");
+                    StringUtils.hasText(properties.lane()) ? " in the lane " + properties.lane() : "");
         }
     }
 
@@ -364,14 +346,12 @@ public final class GossipAutoServiceRegistration
      * is merely DOWN.
      */
     private InstanceStatus status() {
-        if (readiness != InstanceStatus.STARTING
-                && checkResults.containsValue(InstanceStatus.OUT_OF_SERVICE)) {
+        if (readiness != InstanceStatus.STARTING && checkResults.containsValue(InstanceStatus.OUT_OF_SERVICE)) {
             return InstanceStatus.OUT_OF_SERVICE;
         }
         InstanceStatus worst = readiness;
         for (InstanceStatus result : checkResults.values()) {
-            if (result != InstanceStatus.UP
-                    && (worst == InstanceStatus.UP || worst == InstanceStatus.DRAINING)) {
+            if (result != InstanceStatus.UP && (worst == InstanceStatus.UP || worst == InstanceStatus.DRAINING)) {
                 worst = result;
             }
         }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.spring.internal.registration;
 
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.spi.StatusOverride;
-
 import org.springframework.cloud.context.restart.PauseHandler;
 
 /** Takes the application out of service between {@code /actuator/pause} and {@code resume}. */

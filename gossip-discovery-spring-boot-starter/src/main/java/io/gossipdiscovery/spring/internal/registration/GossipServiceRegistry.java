@@ -5,13 +5,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
-import org.springframework.context.SmartLifecycle;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,6 +16,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
+import org.springframework.context.SmartLifecycle;
 
 /**
  * Registers instances of this application, so that other nodes find them. Thread-safe.
@@ -148,11 +146,9 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
     /** Waits up to 2 seconds for all other nodes to learn of this application's instances. */
     void awaitVisible() {
         node.running()
-                .ifPresent(
-                        running ->
-                                running.awaitVisible(1, MAX_WAIT)
-                                        .handle((seen, e) -> "ended") // ignore errors, e.g. on stop
-                                        .join());
+                .ifPresent(running -> running.awaitVisible(1, MAX_WAIT)
+                        .handle((seen, e) -> "ended") // ignore errors, e.g. on stop
+                        .join());
     }
 
     @Override
@@ -187,8 +183,7 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
                 automatic.stream().filter(it -> it.contains(known)).findFirst().orElse(List.of());
         boolean isPromotion = name.equals(InstanceStatus.UP.name()) && !application.isEmpty();
         if (isPromotion || name.equals(CANCEL_OVERRIDE)) {
-            for (GossipRegistration it :
-                    application.indexOf(known) == 0 ? application : List.of(known)) {
+            for (GossipRegistration it : application.indexOf(known) == 0 ? application : List.of(known)) {
                 overrides.remove(it.instance().key());
                 update(it);
             }
@@ -207,10 +202,8 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
     }
 
     private static IllegalArgumentException unknown(String status) {
-        return new IllegalArgumentException(
-                "'%s' is not a status. Use one of %s, or %s"
-                        .formatted(
-                                status, Arrays.toString(InstanceStatus.values()), CANCEL_OVERRIDE));
+        return new IllegalArgumentException("'%s' is not a status. Use one of %s, or %s"
+                .formatted(status, Arrays.toString(InstanceStatus.values()), CANCEL_OVERRIDE));
     }
 
     /**

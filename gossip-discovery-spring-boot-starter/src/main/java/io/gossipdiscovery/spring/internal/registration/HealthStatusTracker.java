@@ -88,8 +88,6 @@ final class HealthStatusTracker {
         if (latest != InstanceStatus.UP) {
             return latest;
         }
-        return seconds - healthyUntil < HANGING_GRACE_SECONDS
-                ? InstanceStatus.DRAINING
-                : InstanceStatus.DOWN;
+        return seconds - healthyUntil < HANGING_GRACE_SECONDS ? InstanceStatus.DRAINING : InstanceStatus.DOWN;
     }
 }

@@ -1,12 +1,11 @@
 package io.gossipdiscovery.spring.internal.registration;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A map view of a registration's metadata. Changing the map changes the registration. Iterators

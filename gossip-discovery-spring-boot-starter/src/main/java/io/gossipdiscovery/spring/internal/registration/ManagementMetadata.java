@@ -3,13 +3,11 @@ package io.gossipdiscovery.spring.internal.registration;
 import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
-
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
-
-import java.util.Map;
-import java.util.TreeMap;
 
 /** Adds metadata with the location of the actuator, which Spring Boot Admin reads. */
 final class ManagementMetadata {
@@ -30,21 +28,15 @@ final class ManagementMetadata {
      * @param node the address of this node
      */
     static Instance addTo(
-            Instance instance,
-            Environment environment,
-            WebServer main,
-            @Nullable WebServer separate,
-            Address node) {
-        String endpoints =
-                environment.getProperty("management.endpoints.web.base-path", "/actuator");
+            Instance instance, Environment environment, WebServer main, @Nullable WebServer separate, Address node) {
+        String endpoints = environment.getProperty("management.endpoints.web.base-path", "/actuator");
         Map<String, String> metadata = new TreeMap<>(instance.metadata());
         if (separate != null) {
             metadata.putIfAbsent(MetadataKeys.MANAGEMENT_PORT, String.valueOf(separate.port()));
             metadata.putIfAbsent(
                     MetadataKeys.MANAGEMENT_PATH,
                     environment.getProperty("management.server.base-path", "") + endpoints);
-            metadata.putIfAbsent(
-                    MetadataKeys.MANAGEMENT_SCHEME, separate.isSecure() ? "https" : "http");
+            metadata.putIfAbsent(MetadataKeys.MANAGEMENT_SCHEME, separate.isSecure() ? "https" : "http");
             Address address = separate.address();
             if (address != null && ApplicationInstance.isReachable(address, node)) {
                 metadata.putIfAbsent(Instance.MANAGEMENT_ADDRESS, address.host());
@@ -52,8 +44,7 @@ final class ManagementMetadata {
         } else if (main.containerPath() != null && instance.port() > 0) {
             metadata.putIfAbsent(MetadataKeys.MANAGEMENT_PORT, String.valueOf(instance.port()));
             metadata.putIfAbsent(
-                    MetadataKeys.MANAGEMENT_PATH,
-                    main.containerPath() + dispatcherPath(environment) + endpoints);
+                    MetadataKeys.MANAGEMENT_PATH, main.containerPath() + dispatcherPath(environment) + endpoints);
         } else if (environment.containsProperty("local.management.port") && main.port() > 0) {
             metadata.putIfAbsent(MetadataKeys.MANAGEMENT_PORT, String.valueOf(main.port()));
             metadata.putIfAbsent(

@@ -12,7 +12,11 @@ import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import io.gossipdiscovery.spring.registration.RegistrationCustomizer;
-
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,12 +27,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.env.Environment;
-
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.UUID;
-import java.util.function.Supplier;
 
 /**
  * Builds the {@link Instance} that this application registers, from its properties and its running
@@ -60,9 +58,7 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     private @Nullable Instance started;
 
     public OwnInstance(
-            ApplicationContext context,
-            NodeLifecycle node,
-            Supplier<List<RegistrationCustomizer>> customizers) {
+            ApplicationContext context, NodeLifecycle node, Supplier<List<RegistrationCustomizer>> customizers) {
         this.context = context;
         this.node = node;
         this.customizers = customizers;
@@ -82,8 +78,7 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
      * no valid name. It is UP, in case the application passes it to the registry.
      */
     public GossipRegistration createUnregistered(GossipDiscoveryProperties properties) {
-        String service =
-                ApplicationInstance.serviceNameOrDefault(properties, context.getEnvironment());
+        String service = ApplicationInstance.serviceNameOrDefault(properties, context.getEnvironment());
         Instance instance = fromProperties(service, properties, WebServer.expected(context));
         return new GossipRegistration(instance.withStatus(InstanceStatus.UP));
     }
@@ -103,14 +98,13 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     private static GossipRegistration withoutNode(ApplicationContext context, Binder binder) {
         Environment environment = context.getEnvironment();
         var properties = binder.bindOrCreate(PREFIX, GossipDiscoveryProperties.class);
-        Instance instance =
-                ApplicationInstance.create(
-                        ApplicationInstance.serviceNameOrDefault(properties, environment),
-                        properties,
-                        environment,
-                        OwnAddresses.likeliestAddress().orElse(Address.of("127.0.0.1", 1)),
-                        WebServer.expected(context),
-                        randomSuffix());
+        Instance instance = ApplicationInstance.create(
+                ApplicationInstance.serviceNameOrDefault(properties, environment),
+                properties,
+                environment,
+                OwnAddresses.likeliestAddress().orElse(Address.of("127.0.0.1", 1)),
+                WebServer.expected(context),
+                randomSuffix());
         return new GossipRegistration(instance.withStatus(InstanceStatus.UP));
     }
 
@@ -118,8 +112,7 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     @Override
     public void onApplicationEvent(ContextRefreshedEvent event) {
         ApplicationContext child = event.getApplicationContext();
-        if (child.getParent() == context
-                && (context.getId() + ":management").equals(child.getId())) {
+        if (child.getParent() == context && (context.getId() + ":management").equals(child.getId())) {
             management = child;
         }
     }
@@ -162,17 +155,14 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     synchronized Map<String, String> metadata(GossipDiscoveryProperties properties) {
         Instance instance = Objects.requireNonNull(started);
         if (isFromProperties) {
-            instance =
-                    instance.withMetadata(
-                            ApplicationInstance.metadata(properties, properties.metadata()));
+            instance = instance.withMetadata(ApplicationInstance.metadata(properties, properties.metadata()));
         }
         return complete(instance).metadata();
     }
 
     private Instance complete(Instance plain) {
         Instance instance =
-                ManagementMetadata.addTo(
-                        plain, context.getEnvironment(), server, managementServer, nodeAddress());
+                ManagementMetadata.addTo(plain, context.getEnvironment(), server, managementServer, nodeAddress());
         for (RegistrationCustomizer customizer : customizers.get()) {
             instance = customizer.customize(instance);
         }
@@ -184,10 +174,8 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
         return fromProperties(service, properties, server);
     }
 
-    private Instance fromProperties(
-            String service, GossipDiscoveryProperties properties, WebServer server) {
-        return ApplicationInstance.create(
-                service, properties, context.getEnvironment(), nodeAddress(), server, suffix);
+    private Instance fromProperties(String service, GossipDiscoveryProperties properties, WebServer server) {
+        return ApplicationInstance.create(service, properties, context.getEnvironment(), nodeAddress(), server, suffix);
     }
 
     private Address nodeAddress() {
@@ -197,12 +185,7 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     /** Returns the address that the node will probably have once it runs. */
     private Address expectedAddress() {
         BindConfig bind = node.config().bind();
-        Address given =
-                Address.of(
-                        bind.advertisedAddress().isEmpty()
-                                ? bind.address()
-                                : bind.advertisedAddress(),
-                        1);
+        Address given = Address.of(bind.advertisedAddress().isEmpty() ? bind.address() : bind.advertisedAddress(), 1);
         return given.isWildcard() ? OwnAddresses.likeliestAddress().orElse(given) : given;
     }
 

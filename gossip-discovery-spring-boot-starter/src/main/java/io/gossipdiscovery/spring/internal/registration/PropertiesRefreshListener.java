@@ -2,6 +2,12 @@ package io.gossipdiscovery.spring.internal.registration;
 
 import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,19 +19,11 @@ import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.Environment;
 
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-
 /**
  * Publishes the new metadata after {@code /actuator/refresh} has changed the properties. Warns of
  * changed properties that take effect only at the next start.
  */
-public final class PropertiesRefreshListener
-        implements ApplicationListener<EnvironmentChangeEvent> {
+public final class PropertiesRefreshListener implements ApplicationListener<EnvironmentChangeEvent> {
     private static final ConfigurationPropertyName OURS = ConfigurationPropertyName.of(PREFIX);
 
     /**
@@ -33,8 +31,7 @@ public final class PropertiesRefreshListener
      * applies.
      */
     private static final Pattern APPLIED =
-            Pattern.compile(
-                    "gossip\\.discovery\\.(zone|region|(services\\[\\d+]\\.)?metadata\\b.*)");
+            Pattern.compile("gossip\\.discovery\\.(zone|region|(services\\[\\d+]\\.)?metadata\\b.*)");
 
     private static final Logger log = LoggerFactory.getLogger(PropertiesRefreshListener.class);
 
@@ -47,8 +44,7 @@ public final class PropertiesRefreshListener
      *
      * @param registration null if the application does not register itself
      */
-    public PropertiesRefreshListener(
-            @Nullable GossipAutoServiceRegistration registration, Environment environment) {
+    public PropertiesRefreshListener(@Nullable GossipAutoServiceRegistration registration, Environment environment) {
         this.environment = environment;
         this.atStart = values();
         this.registration = registration;
@@ -63,21 +59,16 @@ public final class PropertiesRefreshListener
         }
         // Spring Cloud also sends this event for properties that it has merely decrypted.
         Map<ConfigurationPropertyName, String> now = values();
-        List<String> ignored =
-                event.getKeys().stream()
-                        .filter(
-                                key -> {
-                                    ConfigurationPropertyName name =
-                                            ConfigurationPropertyName.adapt(key, '.');
-                                    return !Objects.equals(atStart.get(name), now.get(name))
-                                            && !APPLIED.matcher(name.toString()).matches();
-                                })
-                        .sorted()
-                        .toList();
+        List<String> ignored = event.getKeys().stream()
+                .filter(key -> {
+                    ConfigurationPropertyName name = ConfigurationPropertyName.adapt(key, '.');
+                    return !Objects.equals(atStart.get(name), now.get(name))
+                            && !APPLIED.matcher(name.toString()).matches();
+                })
+                .sorted()
+                .toList();
         if (!ignored.isEmpty()) {
-            log.warn(
-                    "These changed properties take effect only when the application starts again: {}",
-                    ignored);
+            log.warn("These changed properties take effect only when the application starts again: {}", ignored);
         }
     }
 
@@ -91,7 +82,8 @@ public final class PropertiesRefreshListener
                 listed.stream()
                         .filter(OURS::isAncestorOf)
                         .flatMap(it -> Stream.ofNullable(listed.getConfigurationProperty(it)))
-                        .forEach(it -> values.putIfAbsent(it.getName(), it.getValue().toString()));
+                        .forEach(it ->
+                                values.putIfAbsent(it.getName(), it.getValue().toString()));
             }
         }
         return values;

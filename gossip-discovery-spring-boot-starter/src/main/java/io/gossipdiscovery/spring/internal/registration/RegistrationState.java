@@ -5,11 +5,9 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.discovery.SpringMetadata;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the instance behind a {@link GossipRegistration}. The application can change only its
@@ -68,13 +66,11 @@ public final class RegistrationState {
         described.keySet().stream()
                 .filter(key -> !before.metadata().containsKey(key))
                 .forEach(metadata::remove);
-        before.metadata()
-                .forEach(
-                        (key, value) -> {
-                            if (!value.equals(described.get(key))) {
-                                metadata.put(key, value);
-                            }
-                        });
+        before.metadata().forEach((key, value) -> {
+            if (!value.equals(described.get(key))) {
+                metadata.put(key, value);
+            }
+        });
         current = checked(description.withStatus(before.status()).withMetadata(metadata));
         described = description.metadata();
     }
@@ -90,7 +86,8 @@ public final class RegistrationState {
      * Sets a metadata entry, or removes it if the value is null. Returns the entry's previous
      * value.
      */
-    @Nullable String setMetadata(String key, @Nullable String value) {
+    @Nullable
+    String setMetadata(String key, @Nullable String value) {
         String before = swap(key, value);
         publishOrElse(() -> swap(key, before));
         return before;

@@ -8,18 +8,16 @@ import io.gossipdiscovery.model.Visibility;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.RegisteredServer;
-
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.Environment;
-
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps the web server open at shutdown until callers use other instances.
@@ -50,10 +48,7 @@ public final class ShutdownDrain implements SmartLifecycle {
      *     instances. Only those instances are then drained. Null in the context that owns the node
      */
     public ShutdownDrain(
-            GossipNode node,
-            Duration limit,
-            Environment environment,
-            @Nullable GossipAutoServiceRegistration child) {
+            GossipNode node, Duration limit, Environment environment, @Nullable GossipAutoServiceRegistration child) {
         this.child = child;
         this.node = node;
         this.limit = limit;
@@ -88,17 +83,12 @@ public final class ShutdownDrain implements SmartLifecycle {
             return;
         }
         long start = System.nanoTime();
-        (child == null ? gossip.drain(limit) : gossip.awaitVisible(1, limit))
-                .whenComplete(
-                        (seen, e) -> {
-                            Duration rest = e == null ? rest(gossip, start, seen) : Duration.ZERO;
-                            ScheduledExecutorService timer = DaemonThreads.named("gossip-drain");
-                            timer.schedule(
-                                    () -> end(gossip, callback),
-                                    rest.toNanos(),
-                                    TimeUnit.NANOSECONDS);
-                            timer.shutdown(); // the scheduled task still runs
-                        });
+        (child == null ? gossip.drain(limit) : gossip.awaitVisible(1, limit)).whenComplete((seen, e) -> {
+            Duration rest = e == null ? rest(gossip, start, seen) : Duration.ZERO;
+            ScheduledExecutorService timer = DaemonThreads.named("gossip-drain");
+            timer.schedule(() -> end(gossip, callback), rest.toNanos(), TimeUnit.NANOSECONDS);
+            timer.shutdown(); // the scheduled task still runs
+        });
     }
 
     /**
@@ -116,10 +106,7 @@ public final class ShutdownDrain implements SmartLifecycle {
                 .addKeyValue("seen", seen.seen())
                 .addKeyValue("members", seen.members())
                 .addKeyValue("millis", passed.toMillis())
-                .log(
-                        "{} other nodes know after {} ms that this application is stopping",
-                        seen,
-                        passed.toMillis());
+                .log("{} other nodes know after {} ms that this application is stopping", seen, passed.toMillis());
         Duration rest = limit.minus(passed);
         return isReplacementStarting(gossip) || rest.compareTo(LAST_CALLS) < 0 ? rest : LAST_CALLS;
     }
@@ -156,9 +143,7 @@ public final class ShutdownDrain implements SmartLifecycle {
 
     private void warnIfPhaseIsShorter() {
         Duration phase =
-                Binder.get(environment)
-                        .bind(PHASE_TIMEOUT, Duration.class)
-                        .orElse(DEFAULT_PHASE_TIMEOUT);
+                Binder.get(environment).bind(PHASE_TIMEOUT, Duration.class).orElse(DEFAULT_PHASE_TIMEOUT);
         if (limit.compareTo(phase) > 0) {
             log.warn(
                     "{}.shutdown.drain is {} ms, but {} ends it after {} ms. Raise its value,"

@@ -3,11 +3,6 @@ package io.gossipdiscovery.spring.internal.registration;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.common.DaemonThreads;
 import io.gossipdiscovery.model.InstanceStatus;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.springframework.context.SmartLifecycle;
-
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -15,6 +10,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.springframework.context.SmartLifecycle;
 
 /**
  * Runs a check periodically, and changes this application's status so that callers avoid it while
@@ -39,8 +37,7 @@ public abstract class StatusCheck implements SmartLifecycle {
      * @param subject names what is checked in the log, such as "health group 'readiness'"
      * @param interval the time between a check that passes and the next one, at least a second
      */
-    protected StatusCheck(
-            GossipAutoServiceRegistration registration, String subject, Duration interval) {
+    protected StatusCheck(GossipAutoServiceRegistration registration, String subject, Duration interval) {
         this.registration = registration;
         this.subject = subject;
         this.interval = interval;
@@ -100,8 +97,7 @@ public abstract class StatusCheck implements SmartLifecycle {
      */
     private final class Run {
         private final ExecutorService checker =
-                DaemonThreads.withoutQueue(
-                        DaemonThreads.factory("gossip-status-check"), MAX_HANGING);
+                DaemonThreads.withoutQueue(DaemonThreads.factory("gossip-status-check"), MAX_HANGING);
         private final ScheduledExecutorService timer = DaemonThreads.named("gossip-status-timer");
         private final CountDownLatch firstResult = new CountDownLatch(1);
         private final HealthStatusTracker results = new HealthStatusTracker(interval.toSeconds());

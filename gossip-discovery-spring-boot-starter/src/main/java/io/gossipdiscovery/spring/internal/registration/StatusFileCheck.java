@@ -6,11 +6,6 @@ import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.properties.FileProperty;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.springframework.util.StringUtils;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.springframework.util.StringUtils;
 
 /**
  * Keeps this application out of service unless the file named by {@code registration.status-file}
@@ -54,8 +52,7 @@ public final class StatusFileCheck extends StatusCheck {
             last = read();
             return true;
         } catch (IOException e) {
-            throw new InvalidGossipPropertyException(
-                    PROPERTY, "is '" + file + "', which cannot be used: " + e, FIX);
+            throw new InvalidGossipPropertyException(PROPERTY, "is '" + file + "', which cannot be used: " + e, FIX);
         }
     }
 
@@ -82,9 +79,7 @@ public final class StatusFileCheck extends StatusCheck {
     private InstanceStatus read() throws IOException {
         try (InputStream in = Files.newInputStream(Path.of(String.valueOf(file)))) {
             String text = new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
-            return text.strip().equalsIgnoreCase("UP")
-                    ? InstanceStatus.UP
-                    : InstanceStatus.OUT_OF_SERVICE;
+            return text.strip().equalsIgnoreCase("UP") ? InstanceStatus.UP : InstanceStatus.OUT_OF_SERVICE;
         }
     }
 }

@@ -2,23 +2,20 @@ package io.gossipdiscovery.spring.internal.registration;
 
 import io.gossipdiscovery.internal.common.DaemonThreads;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
-
+import java.time.Duration;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.context.ApplicationListener;
 
-import java.time.Duration;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-
 /**
  * Warns once if a registered application still gets no calls after a while, and says what it is
  * waiting for. An instance that is deliberately out of service causes no warning.
  */
-public final class UnlistedWarning
-        implements ApplicationListener<InstanceRegisteredEvent<?>>, AutoCloseable {
+public final class UnlistedWarning implements ApplicationListener<InstanceRegisteredEvent<?>>, AutoCloseable {
 
     /** How long after its registration an application may stay unlisted without a warning. */
     public static final Duration LIMIT = Duration.ofSeconds(30);
@@ -74,8 +71,7 @@ public final class UnlistedWarning
         for (StackTraceElement frame : frames) {
             String type = frame.getClassName();
             if (type.equals(SpringApplication.class.getName())) {
-                return method
-                        + " is still running. Move work that never ends to a thread of its own.";
+                return method + " is still running. Move work that never ends to a thread of its own.";
             }
             if (!type.matches("(org\\.springframework|java|jdk)\\..*|.*\\$\\$.*")) {
                 method = type + "." + frame.getMethodName();

@@ -1,9 +1,8 @@
 package io.gossipdiscovery.spring.internal.registration;
 
 import io.gossipdiscovery.model.Address;
-
 import jakarta.servlet.ServletContext;
-
+import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -14,8 +13,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
-import java.net.InetAddress;
-
 /**
  * Describes where a web server listens.
  *
@@ -25,20 +22,20 @@ import java.net.InetAddress;
  * @param containerPath the context path, if the application is a WAR in a servlet container
  */
 record WebServer(
-        int port, @Nullable Address address, boolean isSecure, @Nullable String containerPath) {
+        int port,
+        @Nullable Address address,
+        boolean isSecure,
+        @Nullable String containerPath) {
     private static final int DEFAULT_PORT = 8080;
     private static final String SERVLET_CONTEXT = "servletContext";
-    private static final boolean HAS_FACTORIES =
-            ClassUtils.isPresent(
-                    "org.springframework.boot.web.server.AbstractConfigurableWebServerFactory",
-                    WebServer.class.getClassLoader());
+    private static final boolean HAS_FACTORIES = ClassUtils.isPresent(
+            "org.springframework.boot.web.server.AbstractConfigurableWebServerFactory",
+            WebServer.class.getClassLoader());
 
     /** Predicts the web server's address from the properties, before the server has started. */
     static WebServer expected(ApplicationContext context) {
         Environment environment = context.getEnvironment();
-        boolean isWeb =
-                context.containsLocalBean(SERVLET_CONTEXT)
-                        || HAS_FACTORIES && Embedded.isDefined(context);
+        boolean isWeb = context.containsLocalBean(SERVLET_CONTEXT) || HAS_FACTORIES && Embedded.isDefined(context);
         int port = environment.getProperty("server.port", Integer.class, DEFAULT_PORT);
         return configured(environment, isWeb ? Math.max(0, port) : 0);
     }
@@ -49,10 +46,9 @@ record WebServer(
      */
     static WebServer configured(Environment environment, int port) {
         Binder binder = Binder.get(environment);
-        boolean hasTls =
-                environment.getProperty("server.ssl.enabled", Boolean.class, true)
-                        && binder.bind("server.ssl", Bindable.mapOf(String.class, Object.class))
-                                .isBound();
+        boolean hasTls = environment.getProperty("server.ssl.enabled", Boolean.class, true)
+                && binder.bind("server.ssl", Bindable.mapOf(String.class, Object.class))
+                        .isBound();
         InetAddress address = binder.bind("server.address", InetAddress.class).orElse(null);
         return new WebServer(port, specific(address), hasTls, null);
     }
@@ -80,9 +76,7 @@ record WebServer(
     }
 
     private static @Nullable String containerPath(ApplicationContext context) {
-        return context.containsLocalBean(SERVLET_CONTEXT)
-                ? Container.pathOf(context.getBean(SERVLET_CONTEXT))
-                : null;
+        return context.containsLocalBean(SERVLET_CONTEXT) ? Container.pathOf(context.getBean(SERVLET_CONTEXT)) : null;
     }
 
     private static @Nullable Address specific(@Nullable InetAddress address) {
@@ -99,18 +93,10 @@ record WebServer(
         }
 
         static @Nullable WebServer find(ApplicationContext context, int port) {
-            return context
-                    .getBeansOfType(AbstractConfigurableWebServerFactory.class)
-                    .values()
-                    .stream()
+            return context.getBeansOfType(AbstractConfigurableWebServerFactory.class).values().stream()
                     .findFirst()
-                    .map(
-                            factory ->
-                                    new WebServer(
-                                            port,
-                                            specific(factory.getAddress()),
-                                            Ssl.isEnabled(factory.getSsl()),
-                                            null))
+                    .map(factory ->
+                            new WebServer(port, specific(factory.getAddress()), Ssl.isEnabled(factory.getSsl()), null))
                     .orElse(null);
         }
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.JsonPath;
-
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
@@ -14,7 +13,10 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.Settings;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -25,11 +27,6 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
-
-import java.io.IOException;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 
 /** The endpoint answers for services, also if they have no instance. */
 @TestInstance(Lifecycle.PER_CLASS)
@@ -43,11 +40,10 @@ class AbsentServicesTest {
 
     @BeforeAll
     void start() {
-        gateway =
-                applications.start(
-                        "gateway",
-                        "management.endpoints.web.exposure.include=gossip",
-                        "spring.cloud.discovery.client.simple.instances.legacy[0].uri=http://127.0.0.1:1");
+        gateway = applications.start(
+                "gateway",
+                "management.endpoints.web.exposure.include=gossip",
+                "spring.cloud.discovery.client.simple.instances.legacy[0].uri=http://127.0.0.1:1");
     }
 
     @AfterAll
@@ -79,7 +75,8 @@ class AbsentServicesTest {
         startNode("owners", 8083, address.port());
 
         String explanation = get("/members/vets-1");
-        assertThat(JsonPath.<String>read(explanation, "$.id")).isEqualTo(vets.self().toString());
+        assertThat(JsonPath.<String>read(explanation, "$.id"))
+                .isEqualTo(vets.self().toString());
         assertThat(JsonPath.<String>read(explanation, "$.status")).isEqualTo("DEAD");
         assertThat(JsonPath.<List<String>>read(explanation, "$.steps[*].kind"))
                 .contains("DECLARED_DEAD")
@@ -136,8 +133,7 @@ class AbsentServicesTest {
     void aCalledNameThatNeverExistedIsListedWithSimilarNames() {
         String version = JsonPath.read(get(""), "$.version");
 
-        assertThatThrownBy(() -> Applications.call(gateway, "gatewai"))
-                .hasMessageContaining("gatewai");
+        assertThatThrownBy(() -> Applications.call(gateway, "gatewai")).hasMessageContaining("gatewai");
 
         String report = get("?version=" + version);
         assertThat(JsonPath.<List<Object>>read(report, "$.services.gatewai")).isEmpty();
@@ -160,26 +156,19 @@ class AbsentServicesTest {
     /** Starts a node with one instance, and waits until the gateway can call it. */
     private GossipDiscovery startNode(String service, int port, int gossipPort) {
         GossipNode seed = gateway.getBean(GossipNode.class);
-        GossipDiscovery node =
-                RunningNode.start(
-                        Settings.config(
-                                "bind.port=" + gossipPort,
-                                "seeds=" + seed.discovery().self().address(),
-                                "cluster=" + seed.cluster()));
+        GossipDiscovery node = RunningNode.start(Settings.config(
+                "bind.port=" + gossipPort, "seeds=" + seed.discovery().self().address(), "cluster=" + seed.cluster()));
         nodes.add(node);
         node.register(Instance.of(service, service + "-1", "127.0.0.1", port));
-        awaitField(
-                "/services/" + service, "$.instances[?(@.callable == true)].port", List.of(port));
+        awaitField("/services/" + service, "$.instances[?(@.callable == true)].port", List.of(port));
         return node;
     }
 
     private void awaitField(String path, String field, Object expected) {
         await().atMost(LIMIT)
                 .ignoreExceptions() // status 404 until the name is known
-                .untilAsserted(
-                        () ->
-                                assertThat(JsonPath.<Object>read(get(path), field))
-                                        .isEqualTo(expected));
+                .untilAsserted(() ->
+                        assertThat(JsonPath.<Object>read(get(path), field)).isEqualTo(expected));
     }
 
     private String get(String path) {

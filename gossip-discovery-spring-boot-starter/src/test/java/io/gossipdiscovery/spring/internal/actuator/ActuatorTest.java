@@ -6,13 +6,16 @@ import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.JsonPath;
 import com.jayway.jsonpath.PathNotFoundException;
-
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallReporter;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,13 +41,6 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.mock.http.client.MockClientHttpRequest;
 import org.springframework.web.client.RestClient;
-
-import java.time.Duration;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
-
-import javax.net.ssl.SSLException;
 
 /**
  * The endpoints of the actuator over HTTP. Two applications, {@code shop} and {@code stock}, run
@@ -109,25 +105,10 @@ class ActuatorTest {
                 .containsEntry("id", self.toString())
                 .containsEntry("encryption", "OFF")
                 .containsEntry(
-                        "detection",
-                        Map.of(
-                                "preset",
-                                "LOCAL",
-                                "suspectAfterMillis",
-                                950,
-                                "removedAfterMillis",
-                                2450));
+                        "detection", Map.of("preset", "LOCAL", "suspectAfterMillis", 950, "removedAfterMillis", 2450));
         assertThat(JsonPath.<Map<String, Object>>read(json, "$.members[0]"))
                 .containsOnlyKeys(
-                        "name",
-                        "address",
-                        "id",
-                        "status",
-                        "flapping",
-                        "started",
-                        "since",
-                        "labels",
-                        "services")
+                        "name", "address", "id", "status", "flapping", "started", "since", "labels", "services")
                 .containsEntry("address", self.address().toString())
                 .containsEntry("status", "ALIVE")
                 .containsEntry("labels", Map.of("zone", "n1"))
@@ -136,16 +117,7 @@ class ActuatorTest {
                 .contains("shop", "stock");
         assertThat(JsonPath.<Map<String, Object>>read(json, "$.services.shop[0]"))
                 .containsOnlyKeys(
-                        "id",
-                        "host",
-                        "port",
-                        "secure",
-                        "version",
-                        "metadata",
-                        "node",
-                        "state",
-                        "since",
-                        "callable")
+                        "id", "host", "port", "secure", "version", "metadata", "node", "state", "since", "callable")
                 .containsEntry("host", "127.0.0.1")
                 .containsEntry("port", Applications.port(shop))
                 .containsEntry("node", self.address().toString())
@@ -153,27 +125,18 @@ class ActuatorTest {
                 .containsEntry("callable", true);
         assertThat(JsonPath.<String>read(json, "$.services.shop[0].metadata.colour"))
                 .isEqualTo("red");
-        assertThat(JsonPath.<List<String>>read(json, "$.events[*].kind"))
-                .containsSubsequence("STARTED", "JOINED");
+        assertThat(JsonPath.<List<String>>read(json, "$.events[*].kind")).containsSubsequence("STARTED", "JOINED");
     }
 
     @Test
     void theAnswerIsShortIfNothingHasChanged() {
-        await().atMost(LIMIT)
-                .untilAsserted(
-                        () -> {
-                            String version = JsonPath.read(get(shop, "gossip"), "$.version");
-                            String json = get(shop, "gossip?version=" + version);
-                            assertThat(JsonPath.<Map<String, Object>>read(json, "$"))
-                                    .containsOnlyKeys(
-                                            "time",
-                                            "version",
-                                            "cluster",
-                                            "self",
-                                            "problems",
-                                            "calls")
-                                    .containsEntry("version", version);
-                        });
+        await().atMost(LIMIT).untilAsserted(() -> {
+            String version = JsonPath.read(get(shop, "gossip"), "$.version");
+            String json = get(shop, "gossip?version=" + version);
+            assertThat(JsonPath.<Map<String, Object>>read(json, "$"))
+                    .containsOnlyKeys("time", "version", "cluster", "self", "problems", "calls")
+                    .containsEntry("version", version);
+        });
         assertThat(get(shop, "gossip?version=another")).contains("\"members\"");
     }
 
@@ -186,8 +149,7 @@ class ActuatorTest {
         NodeId dead = other.getBean(GossipNode.class).discovery().self();
 
         other.getBean(NodeLifecycle.class).close();
-        await().atMost(LIMIT)
-                .until(() -> get(shop, "gossip/members/cart-7"), it -> it.contains("\"DEAD\""));
+        await().atMost(LIMIT).until(() -> get(shop, "gossip/members/cart-7"), it -> it.contains("\"DEAD\""));
         other.close(); // as long as its port is open, it is a last resort
         await().atMost(LIMIT).until(() -> !serves(shop, "cart"));
 
@@ -198,15 +160,7 @@ class ActuatorTest {
                 .containsEntry("id", dead.toString())
                 .containsEntry("status", "DEAD");
         assertThat(JsonPath.<Map<String, Object>>read(json, "$.steps[-1]"))
-                .containsOnlyKeys(
-                        "at",
-                        "kind",
-                        "text",
-                        "localHealth",
-                        "earlier",
-                        "by",
-                        "evidence",
-                        "reporters")
+                .containsOnlyKeys("at", "kind", "text", "localHealth", "earlier", "by", "evidence", "reporters")
                 .containsEntry("kind", "DECLARED_DEAD");
         assertThat(JsonPath.<String>read(get(shop, "gossip/members/" + dead.address()), "$.status"))
                 .isEqualTo("DEAD");
@@ -221,7 +175,8 @@ class ActuatorTest {
 
     @Test
     void theEndpointExplainsWhyAnInstanceIsEjected() {
-        ServiceInstance called = shop.getBean(DiscoveryClient.class).getInstances("stock").get(0);
+        ServiceInstance called =
+                shop.getBean(DiscoveryClient.class).getInstances("stock").get(0);
         call(called, new SSLException("stock has no TLS"));
 
         await().atMost(LIMIT).until(() -> get(shop, "gossip").contains("\"kind\":\"EJECTED\""));
@@ -232,14 +187,11 @@ class ActuatorTest {
                 .extractingByKey("ejection", MAP)
                 .containsOnlyKeys("since", "failures", "reason")
                 // The call and its first check. Further checks follow every second.
-                .hasEntrySatisfying(
-                        "failures", it -> assertThat((int) it).isGreaterThanOrEqualTo(2))
+                .hasEntrySatisfying("failures", it -> assertThat((int) it).isGreaterThanOrEqualTo(2))
                 .containsEntry("reason", "TLS");
         assertThat(JsonPath.<List<String>>read(json, "$.events[?(@.kind == 'EJECTED')].reason"))
                 .containsExactly("TLS");
-        assertThat(
-                        JsonPath.<Map<String, Object>>read(
-                                get(shop, "gossip/members/" + called.getInstanceId()), "$.calls"))
+        assertThat(JsonPath.<Map<String, Object>>read(get(shop, "gossip/members/" + called.getInstanceId()), "$.calls"))
                 .containsOnlyKeys("failed", "last", "reason")
                 .hasEntrySatisfying("failed", it -> assertThat((int) it).isGreaterThanOrEqualTo(2));
 
@@ -251,18 +203,12 @@ class ActuatorTest {
     /** Tells the load balancer's listener about a call with TLS, as a client would. */
     private void call(ServiceInstance called, @Nullable Throwable exception) {
         shop.getBean(LoadBalancerClient.class).choose("stock");
-        CallReporter reporter =
-                shop.getBean(LoadBalancerClientFactory.class)
-                        .getInstance("stock", CallReporter.class);
+        CallReporter reporter = shop.getBean(LoadBalancerClientFactory.class).getInstance("stock", CallReporter.class);
         var data = new RequestData(new MockClientHttpRequest(HttpMethod.GET, "https://stock/"));
         var request = new DefaultRequest<Object>(new RequestDataContext(data));
         reporter.onStartRequest(request, new DefaultResponse(called));
-        reporter.onComplete(
-                new CompletionContext<>(
-                        exception == null ? Status.SUCCESS : Status.FAILED,
-                        exception,
-                        request,
-                        new DefaultResponse(called)));
+        reporter.onComplete(new CompletionContext<>(
+                exception == null ? Status.SUCCESS : Status.FAILED, exception, request, new DefaultResponse(called)));
     }
 
     @Test
@@ -275,8 +221,7 @@ class ActuatorTest {
     }
 
     private static void assertSettingsAreCompared() {
-        Map<String, Object> settings =
-                JsonPath.read(get(shop, "gossip?settings=true"), "$.settings");
+        Map<String, Object> settings = JsonPath.read(get(shop, "gossip?settings=true"), "$.settings");
         assertThat(settings).containsOnlyKeys("members", "missing", "common", "differences");
         assertThat(settings)
                 .extractingByKey("common", MAP)
@@ -285,24 +230,16 @@ class ActuatorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "members/127.0.0.9:1",
-                "members/nonsense",
-                "services/nonsense",
-                "shop",
-                "shop/more"
-            })
+    @ValueSource(strings = {"members/127.0.0.9:1", "members/nonsense", "services/nonsense", "shop", "shop/more"})
     void anUnknownNameIsNotFound(String path) {
-        assertThat(
-                        client(shop)
-                                .get()
-                                .uri("gossip/" + path)
-                                .retrieve()
-                                .onStatus(HttpStatusCode::isError, (request, response) -> {})
-                                .toBodilessEntity()
-                                .getStatusCode()
-                                .value())
+        assertThat(client(shop)
+                        .get()
+                        .uri("gossip/" + path)
+                        .retrieve()
+                        .onStatus(HttpStatusCode::isError, (request, response) -> {})
+                        .toBodilessEntity()
+                        .getStatusCode()
+                        .value())
                 .isEqualTo(404);
     }
 
@@ -335,14 +272,11 @@ class ActuatorTest {
 
     @Test
     void healthIsUpWithoutRegistration() {
-        ConfigurableApplicationContext context =
-                start("client", "gossip.discovery.registration.enabled=false");
+        ConfigurableApplicationContext context = start("client", "gossip.discovery.registration.enabled=false");
 
-        assertThat(
-                        JsonPath.<String>read(
-                                get(context, "health"),
-                                "$.components.discoveryComposite.components"
-                                        + ".discoveryClient.status"))
+        assertThat(JsonPath.<String>read(
+                        get(context, "health"),
+                        "$.components.discoveryComposite.components" + ".discoveryClient.status"))
                 .isEqualTo("UP");
     }
 
@@ -351,15 +285,14 @@ class ActuatorTest {
         RestClient client = client(shop);
         assertThat(ownInstances()).singleElement(MAP).doesNotContainKey("override");
 
-        assertThat(setStatus(client, "out_of_service").getStatusCode().is2xxSuccessful()).isTrue();
+        assertThat(setStatus(client, "out_of_service").getStatusCode().is2xxSuccessful())
+                .isTrue();
         assertThat(get(shop, "serviceregistry")).isEqualTo("OUT_OF_SERVICE");
         await().atMost(LIMIT)
-                .untilAsserted(
-                        () ->
-                                assertThat(ownInstances())
-                                        .singleElement(MAP)
-                                        .containsEntry("override", "OUT_OF_SERVICE")
-                                        .containsEntry("state", "OUT_OF_SERVICE"));
+                .untilAsserted(() -> assertThat(ownInstances())
+                        .singleElement(MAP)
+                        .containsEntry("override", "OUT_OF_SERVICE")
+                        .containsEntry("state", "OUT_OF_SERVICE"));
         await().atMost(LIMIT).until(() -> !serves(stock, "shop"));
 
         setStatus(client, "CANCEL_OVERRIDE");
@@ -374,10 +307,9 @@ class ActuatorTest {
         GossipNode node = shop.getBean(GossipNode.class);
         NodeId self = node.discovery().self();
         assertThat(gossip)
-                .isEqualTo(
-                        Map.of(
-                                "id", self.toString(),
-                                "cluster", node.cluster()));
+                .isEqualTo(Map.of(
+                        "id", self.toString(),
+                        "cluster", node.cluster()));
     }
 
     private static ConfigurableApplicationContext start(String name, String... properties) {
@@ -388,7 +320,11 @@ class ActuatorTest {
     }
 
     private static boolean serves(ConfigurableApplicationContext context, String service) {
-        return !context.getBean(GossipNode.class).discovery().select(service).entries().isEmpty();
+        return !context.getBean(GossipNode.class)
+                .discovery()
+                .select(service)
+                .entries()
+                .isEmpty();
     }
 
     private static String get(ConfigurableApplicationContext context, String path) {
@@ -410,11 +346,8 @@ class ActuatorTest {
     }
 
     private static RestClient client(ConfigurableApplicationContext context) {
-        String port =
-                context.getEnvironment()
-                        .getProperty(
-                                "local.management.port",
-                                Integer.toString(Applications.port(context)));
+        String port = context.getEnvironment()
+                .getProperty("local.management.port", Integer.toString(Applications.port(context)));
         return RestClient.create("http://127.0.0.1:" + port + "/actuator/");
     }
 }

@@ -4,21 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.JsonPath;
-
 import io.gossipdiscovery.internal.report.SharedResult;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.env.Environment;
-import org.springframework.http.client.SimpleClientHttpRequestFactory;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.client.RestClient;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,6 +17,15 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
+import org.springframework.http.client.SimpleClientHttpRequestFactory;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.client.RestClient;
 
 /** Real applications call each other in a chain: gateway, shop, orders and stock. */
 @Tag("slow")
@@ -37,8 +34,7 @@ class CallGraphEndpointTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     /** The database of stock, which hangs until this completes. */
-    private static volatile CompletableFuture<Void> database =
-            CompletableFuture.completedFuture(null);
+    private static volatile CompletableFuture<Void> database = CompletableFuture.completedFuture(null);
 
     private final Applications applications = new Applications();
     private final ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor();
@@ -54,57 +50,47 @@ class CallGraphEndpointTest {
     void everyApplicationNamesTheServiceWhoseDependencyHangs() {
         ConfigurableApplicationContext gateway = start("gateway", "shop");
         List<ConfigurableApplicationContext> all =
-                new ArrayList<>(
-                        List.of(gateway, start("shop", "orders"), start("orders", "stock")));
+                new ArrayList<>(List.of(gateway, start("shop", "orders"), start("orders", "stock")));
         ConfigurableApplicationContext stock = start("stock", "");
         load.scheduleWithFixedDelay(() -> call(gateway), 0, 100, TimeUnit.MILLISECONDS);
         await().atMost(LIMIT)
-                .until(() -> read(stock, "edges[?(@.lastMinute.calls > 0)].service").size() == 3);
+                .until(() ->
+                        read(stock, "edges[?(@.lastMinute.calls > 0)].service").size() == 3);
 
         List<Object> alarms = new CopyOnWriteArrayList<>();
-        var watch =
-                load.scheduleWithFixedDelay(
-                        () -> {
-                            alarms.addAll(diagnosis(gateway, "[?(@.severity == 'CRITICAL')]"));
-                            alarms.addAll(read(gateway, "edges[*].faults[*]"));
-                        },
-                        0,
-                        200,
-                        TimeUnit.MILLISECONDS);
+        var watch = load.scheduleWithFixedDelay(
+                () -> {
+                    alarms.addAll(diagnosis(gateway, "[?(@.severity == 'CRITICAL')]"));
+                    alarms.addAll(read(gateway, "edges[*].faults[*]"));
+                },
+                0,
+                200,
+                TimeUnit.MILLISECONDS);
         all.add(start("stock", ""));
         stock.close();
         Instant restarted = Instant.now().plus(SharedResult.REFRESH);
         await().atMost(LIMIT)
-                .until(
-                        () ->
-                                Instant.parse(
-                                                JsonPath.read(
-                                                        get(gateway, "?calls=true"),
-                                                        "$.callGraph.time"))
-                                        .isAfter(restarted));
+                .until(() -> Instant.parse(JsonPath.read(get(gateway, "?calls=true"), "$.callGraph.time"))
+                        .isAfter(restarted));
         assertThat(watch.cancel(false)).as("it has not failed").isTrue();
         assertThat(alarms).as("alarms during a rolling restart").isEmpty();
 
         database = new CompletableFuture<>();
         for (ConfigurableApplicationContext it : all) {
-            await().atMost(LIMIT)
-                    .untilAsserted(
-                            () -> {
-                                assertThat(diagnosis(it, "[*].affected[*]"))
-                                        .containsExactly("orders", "shop", "gateway");
-                                assertThat(diagnosis(it, "[*].subject")).containsExactly("stock");
-                            });
+            await().atMost(LIMIT).untilAsserted(() -> {
+                assertThat(diagnosis(it, "[*].affected[*]")).containsExactly("orders", "shop", "gateway");
+                assertThat(diagnosis(it, "[*].subject")).containsExactly("stock");
+            });
         }
-        assertThat(JsonPath.<List<String>>read(get(all.get(3), ""), "$.problems")).isEmpty();
+        assertThat(JsonPath.<List<String>>read(get(all.get(3), ""), "$.problems"))
+                .isEmpty();
 
         database.complete(null);
         for (ConfigurableApplicationContext it : all) {
             await().atMost(LIMIT).until(() -> diagnosis(it, "").isEmpty());
             assertThat(read(it, "edges[*].faults[*]")).isEmpty();
-            assertThat(
-                            JsonPath.<List<String>>read(
-                                    get(it, ""),
-                                    "$.events[?(@.service == 'stock' && @.kind =~ /CALLS_.*/)].kind"))
+            assertThat(JsonPath.<List<String>>read(
+                            get(it, ""), "$.events[?(@.service == 'stock' && @.kind =~ /CALLS_.*/)].kind"))
                     .as("one entry, and a second if the outage was amber before it became red")
                     .hasSizeBetween(1, 2)
                     .containsOnly("CALLS_FAILED");

@@ -2,10 +2,6 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +11,9 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterPageTest {
     private final String html = ClusterPage.html();
@@ -33,8 +32,7 @@ class ClusterPageTest {
         Path folder = Path.of(ClusterPage.class.getResource("page").toURI());
         try (Stream<Path> files = Files.walk(folder)) {
             assertThat(files.map(file -> folder.toUri().relativize(file.toUri()).toString()))
-                    .filteredOn(
-                            name -> name.endsWith(".js") && !name.matches("lib/(preact|htm).js"))
+                    .filteredOn(name -> name.endsWith(".js") && !name.matches("lib/(preact|htm).js"))
                     .isNotEmpty()
                     .allSatisfy(name -> assertThat(html).contains("modules['" + name + "'] = "));
         }
@@ -43,10 +41,9 @@ class ClusterPageTest {
     @Test
     void allowsOnlyItsOwnScriptsAndStyles() {
         assertThat(html)
-                .containsPattern(
-                        "default-src 'none'; .*"
-                                + "script-src( 'sha256-[^']{44}'){3}; "
-                                + "style-src 'sha256-[^']{44}'\"");
+                .containsPattern("default-src 'none'; .*"
+                        + "script-src( 'sha256-[^']{44}'){3}; "
+                        + "style-src 'sha256-[^']{44}'\"");
     }
 
     @Test

@@ -6,7 +6,14 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.MeterRegistry;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,15 +29,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.client.RestClient;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-
 /** What an application shows of the encryption, and that it never shows a key. */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
@@ -43,7 +41,8 @@ class EncryptionTest {
     /** Looks like a key, but is none. */
     private static final String OTHER_VALUE = "I".repeat(43) + "=";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final Applications applications = new Applications();
 
@@ -55,38 +54,34 @@ class EncryptionTest {
     @ParameterizedTest
     @ValueSource(strings = {"never", "always"})
     void noEndpointAndNoLogLineContainsAKey(String showValues, CapturedOutput output) {
-        ConfigurableApplicationContext context =
-                applications.start(
-                        "shop",
-                        "gossip.discovery.security.key=${GOSSIP_DISCOVERY_SECURITY_KEY},"
-                                + NEXT_KEY,
-                        "GOSSIP_DISCOVERY_SECURITY_KEY=" + KEY, // an environment variable
-                        "GOSSIP_KEY=" + KEY, // as in security.key: ${GOSSIP_KEY}
-                        "copy={'key': '" + NEXT_KEY + "'}",
-                        "other=" + OTHER_VALUE,
-                        "management.endpoints.web.exposure.include=*",
-                        "management.endpoint.health.show-details=always",
-                        "management.endpoint.env.show-values=" + showValues,
-                        "management.endpoint.configprops.show-values=" + showValues,
-                        "logging.level.io.gossipdiscovery=trace");
+        ConfigurableApplicationContext context = applications.start(
+                "shop",
+                "gossip.discovery.security.key=${GOSSIP_DISCOVERY_SECURITY_KEY}," + NEXT_KEY,
+                "GOSSIP_DISCOVERY_SECURITY_KEY=" + KEY, // an environment variable
+                "GOSSIP_KEY=" + KEY, // as in security.key: ${GOSSIP_KEY}
+                "copy={'key': '" + NEXT_KEY + "'}",
+                "other=" + OTHER_VALUE,
+                "management.endpoints.web.exposure.include=*",
+                "management.endpoint.health.show-details=always",
+                "management.endpoint.env.show-values=" + showValues,
+                "management.endpoint.configprops.show-values=" + showValues,
+                "logging.level.io.gossipdiscovery=trace");
 
         String environment = get(context, "env");
         String properties = get(context, "configprops");
-        assertThat(environment)
-                .contains("gossip.discovery.security.key", "GOSSIP_DISCOVERY_SECURITY_KEY");
+        assertThat(environment).contains("gossip.discovery.security.key", "GOSSIP_DISCOVERY_SECURITY_KEY");
         assertThat(environment.contains(OTHER_VALUE)).isEqualTo(showValues.equals("always"));
         assertThat(properties).contains("gossip.discovery");
-        assertThat(
-                        List.of(
-                                environment,
-                                properties,
-                                get(context, "env/gossip.discovery.security.key"),
-                                get(context, "env/GOSSIP_KEY"),
-                                get(context, "gossip"),
-                                get(context, "health"),
-                                get(context, "info"),
-                                get(context, "beans"),
-                                output.getAll()))
+        assertThat(List.of(
+                        environment,
+                        properties,
+                        get(context, "env/gossip.discovery.security.key"),
+                        get(context, "env/GOSSIP_KEY"),
+                        get(context, "gossip"),
+                        get(context, "health"),
+                        get(context, "info"),
+                        get(context, "beans"),
+                        output.getAll()))
                 .allSatisfy(text -> assertThat(text).doesNotContain(KEY, NEXT_KEY));
     }
 
@@ -99,14 +94,12 @@ class EncryptionTest {
         "192.0.2.77, auto, 'key,plain', unprotected",
         "192.0.2.77, none, '', unprotected"
     })
-    void healthShowsWhetherPacketsAreEncrypted(
-            String address, String mode, String keys, String shown) {
-        ConfigurableApplicationContext context =
-                applications.start(
-                        "shop",
-                        "gossip.discovery.advertise.address=" + address,
-                        "gossip.discovery.security.mode=" + mode,
-                        "gossip.discovery.security.key=" + keys.replace("key", KEY));
+    void healthShowsWhetherPacketsAreEncrypted(String address, String mode, String keys, String shown) {
+        ConfigurableApplicationContext context = applications.start(
+                "shop",
+                "gossip.discovery.advertise.address=" + address,
+                "gossip.discovery.security.mode=" + mode,
+                "gossip.discovery.security.key=" + keys.replace("key", KEY));
 
         assertThat(health(context)).containsEntry("encryption", shown);
     }
@@ -116,29 +109,24 @@ class EncryptionTest {
         String oldKey = "gossip.discovery.security.key=" + KEY;
         ConfigurableApplicationContext ready = applications.start("ready", oldKey + "," + NEXT_KEY);
         ConfigurableApplicationContext late = applications.start("late", oldKey);
-        ConfigurableApplicationContext alsoReady =
-                applications.start("also-ready", oldKey + "," + NEXT_KEY);
+        ConfigurableApplicationContext alsoReady = applications.start("also-ready", oldKey + "," + NEXT_KEY);
         await().atMost(LIMIT).until(() -> health(ready).get("peers").equals(2L));
 
         await().atMost(LIMIT)
-                .untilAsserted(
-                        () ->
-                                assertThat(health(ready))
-                                        .containsEntry("membersWithoutLastKey", addresses(late)));
+                .untilAsserted(() -> assertThat(health(ready)).containsEntry("membersWithoutLastKey", addresses(late)));
 
         assertThat((List<?>) health(alsoReady).get("keys")).hasSize(2);
     }
 
     @Test
     void keysFromAFileAreHiddenEvenIfGossipIsSwitchedOff() throws IOException {
-        ConfigurableApplicationContext context =
-                applications.start(
-                        "shop",
-                        "gossip.discovery.enabled=false",
-                        "gossip.discovery.security.key-file=" + writeKeys(KEY),
-                        "mounted.secret=" + KEY, // as from spring.config.import=configtree:
-                        "management.endpoints.web.exposure.include=env",
-                        "management.endpoint.env.show-values=always");
+        ConfigurableApplicationContext context = applications.start(
+                "shop",
+                "gossip.discovery.enabled=false",
+                "gossip.discovery.security.key-file=" + writeKeys(KEY),
+                "mounted.secret=" + KEY, // as from spring.config.import=configtree:
+                "management.endpoints.web.exposure.include=env",
+                "management.endpoint.env.show-values=always");
 
         assertThat(get(context, "env")).contains("mounted.secret").doesNotContain(KEY);
     }
@@ -152,23 +140,18 @@ class EncryptionTest {
 
         await().atMost(LIMIT).until(() -> health(done).get("peers").equals(2L));
         await().atMost(LIMIT)
-                .untilAsserted(
-                        () ->
-                                assertThat(health(done))
-                                        .containsEntry("membersWithoutLastKey", addresses(late)));
+                .untilAsserted(() -> assertThat(health(done)).containsEntry("membersWithoutLastKey", addresses(late)));
     }
 
     /** As behind a port mapping. The node exchanges no packets, because it has no seeds. */
     @ParameterizedTest
     @ValueSource(strings = {"mode=none", "key=plain"})
-    void aNodeThatListensOnAllAddressesIsOpenWhateverItAdvertises(
-            String setting, CapturedOutput output) {
-        ConfigurableApplicationContext context =
-                applications.start(
-                        "shop",
-                        "gossip.discovery.bind.address=0.0.0.0",
-                        "gossip.discovery.advertise.address=127.0.0.1",
-                        "gossip.discovery.security." + setting);
+    void aNodeThatListensOnAllAddressesIsOpenWhateverItAdvertises(String setting, CapturedOutput output) {
+        ConfigurableApplicationContext context = applications.start(
+                "shop",
+                "gossip.discovery.bind.address=0.0.0.0",
+                "gossip.discovery.advertise.address=127.0.0.1",
+                "gossip.discovery.security." + setting);
 
         assertThat(output).contains(NOT_ENCRYPTED);
         assertEncryption(context, "unprotected");
@@ -176,13 +159,11 @@ class EncryptionTest {
 
     @ParameterizedTest
     @CsvSource({"127.0.0.1, off", "192.0.2.77, unprotected"})
-    void plainInTheKeyFileIsReported(String address, String shown, CapturedOutput output)
-            throws IOException {
-        ConfigurableApplicationContext context =
-                applications.start(
-                        "shop",
-                        "gossip.discovery.advertise.address=" + address,
-                        "gossip.discovery.security.key-file=" + writeKeys(KEY));
+    void plainInTheKeyFileIsReported(String address, String shown, CapturedOutput output) throws IOException {
+        ConfigurableApplicationContext context = applications.start(
+                "shop",
+                "gossip.discovery.advertise.address=" + address,
+                "gossip.discovery.security.key-file=" + writeKeys(KEY));
         assertEncryption(context, "on");
         assertThat(output).doesNotContain(NOT_ENCRYPTED);
 
@@ -197,11 +178,8 @@ class EncryptionTest {
     @Tag("linux")
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX permissions")
     void aKeyFileThatAllUsersCanReadIsReportedOnce(
-            String mode, boolean isKubernetesVolume, int warnings, CapturedOutput output)
-            throws IOException {
-        Path file =
-                Files.setPosixFilePermissions(
-                        writeKeys(KEY), PosixFilePermissions.fromString(mode));
+            String mode, boolean isKubernetesVolume, int warnings, CapturedOutput output) throws IOException {
+        Path file = Files.setPosixFilePermissions(writeKeys(KEY), PosixFilePermissions.fromString(mode));
         if (isKubernetesVolume) {
             Files.createSymbolicLink(folder.resolve("..data"), Path.of("."));
         }
@@ -226,7 +204,8 @@ class EncryptionTest {
     }
 
     private static List<String> addresses(ConfigurableApplicationContext context) {
-        return List.of(context.getBean(GossipNode.class).discovery().self().address().toString());
+        return List.of(
+                context.getBean(GossipNode.class).discovery().self().address().toString());
     }
 
     private static Map<String, Object> health(ConfigurableApplicationContext context) {

@@ -2,25 +2,22 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
-
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
 /** The page's scripts are checked against {@code endpoint.d.ts}, so it must match the records. */
 class EndpointTypesTest {
-    private static final Path FILE =
-            Path.of("src/main/resources")
-                    .resolve(ClusterPage.class.getPackageName().replace('.', '/'))
-                    .resolve("page/endpoint.d.ts");
+    private static final Path FILE = Path.of("src/main/resources")
+            .resolve(ClusterPage.class.getPackageName().replace('.', '/'))
+            .resolve("page/endpoint.d.ts");
 
-    private static final String HEADER =
-            """
+    private static final String HEADER = """
             /*
              * The JSON of the endpoint. Do not edit: EndpointTypesTest writes this file from the Java records,
              * whose Javadoc explains the fields. A field that is null in Java is absent here.
@@ -32,14 +29,13 @@ class EndpointTypesTest {
 
     @Test
     void thePageHasTheTypesOfTheEndpoint() throws IOException {
-        List<Class<?>> responses =
-                Stream.of(GossipEndpoint.class.getMethods())
-                        .filter(method -> method.isAnnotationPresent(ReadOperation.class))
-                        .<Class<?>>map(Method::getReturnType)
-                        .filter(type -> type != String.class && type != List.class)
-                        // The operation explain has several types of response.
-                        .map(type -> type == Object.class ? ExplanationDescriptor.class : type)
-                        .toList();
+        List<Class<?>> responses = Stream.of(GossipEndpoint.class.getMethods())
+                .filter(method -> method.isAnnotationPresent(ReadOperation.class))
+                .<Class<?>>map(Method::getReturnType)
+                .filter(type -> type != String.class && type != List.class)
+                // The operation explain has several types of response.
+                .map(type -> type == Object.class ? ExplanationDescriptor.class : type)
+                .toList();
         String expected = HEADER + TypeScriptDeclarations.of(responses);
         if (Boolean.getBoolean("endpoint.rewrite")) {
             Files.writeString(FILE, expected);

@@ -15,16 +15,14 @@ import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.internal.node.NodeStarter;
 import io.gossipdiscovery.spring.node.GossipNode;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.springframework.boot.health.contributor.Status;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.health.contributor.Status;
 
 @Tag("slow")
 @Tag("boot3")
@@ -38,11 +36,10 @@ class FailedNodeTest {
 
     @Test
     void healthIsDownUntilTheNodeHasStartedAgain() {
-        var stock =
-                applications.start(
-                        "stock",
-                        new Class<?>[] {Applications.WebApplication.class, Faults.class},
-                        "management.endpoints.web.exposure.include=gossip");
+        var stock = applications.start(
+                "stock",
+                new Class<?>[] {Applications.WebApplication.class, Faults.class},
+                "management.endpoints.web.exposure.include=gossip");
         GossipHealthIndicator health = stock.getBean(GossipHealthIndicator.class);
         GossipDiscovery node = stock.getBean(GossipNode.class).discovery();
         Faults faults = stock.getBean(Faults.class);
@@ -52,10 +49,11 @@ class FailedNodeTest {
 
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> health.health().getStatus().equals(Status.DOWN));
-        assertThat(health.health().getDetails().get("reason"))
-                .asString()
-                .contains("OutOfMemoryError");
-        assertThat(stock.getBean(GossipEndpoint.class).report(null, null, null).self().failure())
+        assertThat(health.health().getDetails().get("reason")).asString().contains("OutOfMemoryError");
+        assertThat(stock.getBean(GossipEndpoint.class)
+                        .report(null, null, null)
+                        .self()
+                        .failure())
                 .isNotNull();
         faults.mayBind = true;
         await().atMost(Duration.ofSeconds(30))

@@ -9,7 +9,14 @@ import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,15 +30,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.web.client.RestClient;
-
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 
 /** The health group of {@code registration.health-group} in a running application. */
 @Tag("slow")
@@ -68,27 +66,20 @@ class HealthGroupCheckTest {
         "DOWN, DOWN=200, true",
         "FATAL, FATAL=500, false"
     })
-    void byDefaultAnInstanceIsUpOnlyIfItsReadinessProbePasses(
-            String health, String mapping, boolean isReady) {
-        ConfigurableApplicationContext context =
-                applications.start(
-                        "shop",
-                        new Class<?>[] {Applications.WebApplication.class, Checks.class},
-                        "test.health=" + health,
-                        "management.endpoint.health.probes.enabled=true",
-                        "management.endpoint.health.group.readiness.include=readinessState,database",
-                        "management.endpoint.health.status.order=FATAL,DOWN,OUT_OF_SERVICE,UP,UNKNOWN",
-                        "management.endpoint.health.status.http-mapping." + mapping);
+    void byDefaultAnInstanceIsUpOnlyIfItsReadinessProbePasses(String health, String mapping, boolean isReady) {
+        ConfigurableApplicationContext context = applications.start(
+                "shop",
+                new Class<?>[] {Applications.WebApplication.class, Checks.class},
+                "test.health=" + health,
+                "management.endpoint.health.probes.enabled=true",
+                "management.endpoint.health.group.readiness.include=readinessState,database",
+                "management.endpoint.health.status.order=FATAL,DOWN,OUT_OF_SERVICE,UP,UNKNOWN",
+                "management.endpoint.health.status.http-mapping." + mapping);
 
-        boolean probePasses =
-                RestClient.create()
-                        .get()
-                        .uri(
-                                "http://127.0.0.1:"
-                                        + Applications.port(context)
-                                        + "/actuator/health/readiness")
-                        .exchange(
-                                (request, response) -> response.getStatusCode().is2xxSuccessful());
+        boolean probePasses = RestClient.create()
+                .get()
+                .uri("http://127.0.0.1:" + Applications.port(context) + "/actuator/health/readiness")
+                .exchange((request, response) -> response.getStatusCode().is2xxSuccessful());
 
         assertThat(probePasses).isEqualTo(isReady);
         assertThat(context.getBean(GossipRegistration.class).instance().status())
@@ -180,8 +171,7 @@ class HealthGroupCheckTest {
     }
 
     static final class Database implements HealthIndicator {
-        private final AtomicReference<CompletableFuture<Void>> nextConnection =
-                new AtomicReference<>();
+        private final AtomicReference<CompletableFuture<Void>> nextConnection = new AtomicReference<>();
         private volatile Status status;
 
         Database(String status) {

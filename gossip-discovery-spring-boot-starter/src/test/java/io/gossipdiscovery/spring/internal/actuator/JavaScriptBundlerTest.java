@@ -3,24 +3,20 @@ package io.gossipdiscovery.spring.internal.actuator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.util.Map;
-
 class JavaScriptBundlerTest {
     @Test
     void eachModuleRunsOnceInItsOwnScopeAfterItsImports() {
-        Map<String, String> files =
-                Map.of(
-                        "main.js", "import { a } from './x/a.js';\nimport { B, c } from './b.js';",
-                        "x/a.js", "import { B } from '../b.js';\nexport async function a() {}",
-                        "b.js", "export const B = '$1';\nexport function c() {}\nconst d = 1;");
+        Map<String, String> files = Map.of(
+                "main.js", "import { a } from './x/a.js';\nimport { B, c } from './b.js';",
+                "x/a.js", "import { B } from '../b.js';\nexport async function a() {}",
+                "b.js", "export const B = '$1';\nexport function c() {}\nconst d = 1;");
 
-        assertThat(JavaScriptBundler.link("main.js", files::get))
-                .isEqualTo(
-                        """
+        assertThat(JavaScriptBundler.link("main.js", files::get)).isEqualTo("""
                         const modules = {};
                         modules['b.js'] = (() => {
                         const B = '$1';
@@ -43,19 +39,16 @@ class JavaScriptBundlerTest {
 
     @Test
     void dropsCommentsAndIndentationButNoCodeBesideThem() {
-        String module =
-                "/**\n * *A*\n */\n/** @type {B} */ (b).c();\n    /** D */\n/* E */\n  // F\n  d();";
+        String module = "/**\n * *A*\n */\n/** @type {B} */ (b).c();\n    /** D */\n/* E */\n  // F\n  d();";
 
-        assertThat(JavaScriptBundler.link("a.js", file -> module))
-                .contains("=> {\n/** @type {B} */ (b).c();\nd();\n");
+        assertThat(JavaScriptBundler.link("a.js", file -> module)).contains("=> {\n/** @type {B} */ (b).c();\nd();\n");
     }
 
     @Test
     void refusesACycle() {
-        Map<String, String> files =
-                Map.of(
-                        "a.js", "import { b } from './b.js';",
-                        "b.js", "import { a } from './a.js';");
+        Map<String, String> files = Map.of(
+                "a.js", "import { b } from './b.js';",
+                "b.js", "import { a } from './a.js';");
 
         assertThatIllegalStateException()
                 .isThrownBy(() -> JavaScriptBundler.link("a.js", files::get))

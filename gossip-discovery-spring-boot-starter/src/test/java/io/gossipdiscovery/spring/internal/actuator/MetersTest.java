@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.JsonPath;
-
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
@@ -12,7 +11,10 @@ import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,17 +22,11 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.client.RestClient;
 
-import java.time.Duration;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.stream.IntStream;
-
 /** Meters of the node, over HTTP. */
 @Tag("slow")
 class MetersTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final String EXPOSED =
-            "management.endpoints.web.exposure.include=metrics,prometheus";
+    private static final String EXPOSED = "management.endpoints.web.exposure.include=metrics,prometheus";
 
     private final Applications applications = new Applications();
 
@@ -87,20 +83,13 @@ class MetersTest {
         ConfigurableApplicationContext shop = applications.start("shop", EXPOSED);
         LoadBalancerClient loadBalancer = shop.getBean(LoadBalancerClient.class);
 
-        IntStream.rangeClosed(0, GossipMeters.MAX_UNKNOWN_NAMES)
-                .forEach(it -> loadBalancer.choose("scan-" + it));
+        IntStream.rangeClosed(0, GossipMeters.MAX_UNKNOWN_NAMES).forEach(it -> loadBalancer.choose("scan-" + it));
         loadBalancer.choose("shop");
 
-        assertThat(
-                        get(shop, "prometheus")
-                                .lines()
-                                .filter(it -> it.startsWith("gossip_retries_total{")))
+        assertThat(get(shop, "prometheus").lines().filter(it -> it.startsWith("gossip_retries_total{")))
                 .hasSize(GossipMeters.MAX_UNKNOWN_NAMES + 1)
                 .anyMatch(it -> it.contains("gossip_service=\"shop\""));
-        assertThat(
-                        get(shop, "prometheus")
-                                .lines()
-                                .filter(it -> it.startsWith("gossip_calls_total{")))
+        assertThat(get(shop, "prometheus").lines().filter(it -> it.startsWith("gossip_calls_total{")))
                 .hasSize(4 * (GossipMeters.MAX_UNKNOWN_NAMES + 2))
                 .allMatch(it -> it.endsWith(" 0.0"))
                 .anyMatch(it -> it.contains("other services"));

@@ -9,14 +9,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.context.ConfigurableApplicationContext;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +21,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /** Compares dashboard, alert rules and documentation with the metrics of a running application. */
 class MetricsDocsTest {
@@ -56,29 +54,24 @@ class MetricsDocsTest {
     @BeforeAll
     static void scrape() {
         ConfigurableApplicationContext shop =
-                APPLICATIONS.start(
-                        "shop", "management.endpoints.web.exposure.include=metrics,prometheus");
+                APPLICATIONS.start("shop", "management.endpoints.web.exposure.include=metrics,prometheus");
         GossipNode node = shop.getBean(GossipNode.class);
-        await().atMost(LIMIT).until(() -> !node.discovery().select("shop").entries().isEmpty());
+        await().atMost(LIMIT)
+                .until(() -> !node.discovery().select("shop").entries().isEmpty());
         ExternalInstances external = node.discovery().externalInstances();
-        external.announce(
-                new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.now(), LIMIT, ""));
+        external.announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.now(), LIMIT, ""));
         external.register(
-                Instance.of("shop", "shop-1", "10.9.0.1", 80)
-                        .withRemote(new Instance.Remote("us", true, true, 0)),
+                Instance.of("shop", "shop-1", "10.9.0.1", 80).withRemote(new Instance.Remote("us", true, true, 0)),
                 ExternalState.ELSEWHERE);
         Applications.call(shop, "shop");
 
         await().atMost(LIMIT)
-                .untilAsserted(
-                        () ->
-                                assertThat(MetersTest.get(shop, "prometheus"))
-                                        .contains("gossip_failover", "gossip_calls_total"));
-        scraped =
-                MetersTest.get(shop, "prometheus")
-                        .lines()
-                        .filter(line -> line.contains("gossip_"))
-                        .toList();
+                .untilAsserted(() -> assertThat(MetersTest.get(shop, "prometheus"))
+                        .contains("gossip_failover", "gossip_calls_total"));
+        scraped = MetersTest.get(shop, "prometheus")
+                .lines()
+                .filter(line -> line.contains("gossip_"))
+                .toList();
     }
 
     @AfterAll
@@ -117,8 +110,7 @@ class MetricsDocsTest {
         String name = label.group(1);
         for (String value : label.group(2).split("\\|")) {
             String expected = OWN_LABELS.contains(name) ? name + "=" : name + "=\"" + value + "\"";
-            assertThat(scraped)
-                    .anyMatch(line -> line.startsWith(metric + "{") && line.contains(expected));
+            assertThat(scraped).anyMatch(line -> line.startsWith(metric + "{") && line.contains(expected));
         }
     }
 
@@ -128,16 +120,16 @@ class MetricsDocsTest {
         int start = page.indexOf(TABLE) + TABLE.length();
 
         assertThat(page.substring(start, page.indexOf("\n\n", start)).lines())
-                .containsExactlyElementsOf(descriptions().map(MetricsDocsTest::row).toList());
+                .containsExactlyElementsOf(
+                        descriptions().map(MetricsDocsTest::row).toList());
     }
 
     @Test
     void theReferenceExplainsEachReason() throws IOException {
-        List<String> reasons =
-                scraped.stream()
-                        .filter(line -> line.startsWith("gossip_rejected_total{"))
-                        .map(line -> line.replaceAll(".*reason=\"(\\w+)\".*", "`$1`"))
-                        .toList();
+        List<String> reasons = scraped.stream()
+                .filter(line -> line.startsWith("gossip_rejected_total{"))
+                .map(line -> line.replaceAll(".*reason=\"(\\w+)\".*", "`$1`"))
+                .toList();
 
         assertThat(reasons).isNotEmpty();
         assertThat(Files.readString(PAGE)).contains(reasons);
@@ -158,11 +150,10 @@ class MetricsDocsTest {
     }
 
     private static String labels(String metric) {
-        String series =
-                scraped.stream()
-                        .filter(it -> it.startsWith(metric + "{"))
-                        .findFirst()
-                        .orElseThrow();
+        String series = scraped.stream()
+                .filter(it -> it.startsWith(metric + "{"))
+                .findFirst()
+                .orElseThrow();
         return LABEL.matcher(series)
                 .results()
                 .map(label -> label.group(1))

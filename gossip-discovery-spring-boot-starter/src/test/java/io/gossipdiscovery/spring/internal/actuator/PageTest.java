@@ -3,28 +3,24 @@ package io.gossipdiscovery.spring.internal.actuator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.spring.Applications;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.context.ConfigurableApplicationContext;
-
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /** A browser gets the page, and everybody else the JSON, at the same address. */
 @Tag("slow")
 class PageTest {
-    private static final String BROWSER =
-            "text/html,application/xhtml+xml,application/xml;q=0.9,image/avif,*/*;q=0.8";
+    private static final String BROWSER = "text/html,application/xhtml+xml,application/xml;q=0.9,image/avif,*/*;q=0.8";
 
     /** The class path of the tests has two servers, and each wants to be the second one. */
-    private static final String ONE_OF_TWO_SERVERS =
-            "org.springframework.boot.tomcat.autoconfigure.actuate.web.server"
-                    + ".TomcatReactiveManagementContextAutoConfiguration";
+    private static final String ONE_OF_TWO_SERVERS = "org.springframework.boot.tomcat.autoconfigure.actuate.web.server"
+            + ".TomcatReactiveManagementContextAutoConfiguration";
 
     private String endpoint = "";
 
@@ -40,16 +36,10 @@ class PageTest {
             })
     void theClientChoosesTheRepresentation(String properties) throws Exception {
         try (Applications applications = new Applications()) {
-            ConfigurableApplicationContext shop =
-                    applications.start(
-                            "shop",
-                            ("management.endpoints.web.exposure.include=gossip " + properties)
-                                    .split(" "));
-            String port =
-                    shop.getEnvironment()
-                            .getProperty(
-                                    "local.management.port",
-                                    Integer.toString(Applications.port(shop)));
+            ConfigurableApplicationContext shop = applications.start(
+                    "shop", ("management.endpoints.web.exposure.include=gossip " + properties).split(" "));
+            String port = shop.getEnvironment()
+                    .getProperty("local.management.port", Integer.toString(Applications.port(shop)));
             endpoint = "http://127.0.0.1:" + port + "/base/actuator/gossip";
 
             assertPage(get("", BROWSER));
@@ -72,15 +62,13 @@ class PageTest {
         assertThat(answer.body()).startsWith("{\"time\":\"").contains("\"members\":[");
     }
 
-    private HttpResponse<String> get(String query, String accept)
-            throws IOException, InterruptedException {
+    private HttpResponse<String> get(String query, String accept) throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(endpoint + query));
         if (accept != null) {
             request.header("Accept", accept);
         }
         HttpResponse<String> answer =
-                HttpClient.newHttpClient()
-                        .send(request.build(), HttpResponse.BodyHandlers.ofString());
+                HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString());
         assertThat(answer.statusCode()).isEqualTo(200);
         return answer;
     }

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.JsonPath;
-
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.balancer.Symptom;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,10 +25,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.client.RestClient;
 
-import java.io.IOException;
-import java.time.Duration;
-import java.util.List;
-
 /** The endpoint, the log, health and the meter show the same problems. */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
@@ -36,12 +33,11 @@ class ProblemsTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
     private final Applications applications = new Applications();
-    private final ConfigurableApplicationContext shop =
-            applications.start(
-                    "shop",
-                    "management.endpoints.web.exposure.include=gossip,health,prometheus",
-                    "management.endpoint.health.show-details=always",
-                    "logging.level." + Problem.class.getName() + "=info");
+    private final ConfigurableApplicationContext shop = applications.start(
+            "shop",
+            "management.endpoints.web.exposure.include=gossip,health,prometheus",
+            "management.endpoint.health.show-details=always",
+            "logging.level." + Problem.class.getName() + "=info");
     private final GossipNode node = shop.getBean(GossipNode.class);
     private final LoadBalancerClient balancer = shop.getBean(LoadBalancerClient.class);
 
@@ -60,15 +56,12 @@ class ProblemsTest {
         register("stock", 2);
         register("cart", 3);
 
-        await().atMost(LIMIT)
-                .until(
-                        () -> {
-                            call("stock", HttpStatus.INTERNAL_SERVER_ERROR);
-                            call("cart", HttpStatus.NOT_FOUND);
-                            assertThatIllegalStateException()
-                                    .isThrownBy(() -> call("vets", HttpStatus.OK));
-                            return node.discovery().diagnostics().problems().size() >= 2;
-                        });
+        await().atMost(LIMIT).until(() -> {
+            call("stock", HttpStatus.INTERNAL_SERVER_ERROR);
+            call("cart", HttpStatus.NOT_FOUND);
+            assertThatIllegalStateException().isThrownBy(() -> call("vets", HttpStatus.OK));
+            return node.discovery().diagnostics().problems().size() >= 2;
+        });
 
         assertShown("stock", "vets");
         assertThat(node.discovery().diagnostics().problems())
@@ -84,32 +77,21 @@ class ProblemsTest {
         assertThat(count("cart", "error")).isZero();
 
         register("vets", 4);
-        await().atMost(LIMIT)
-                .until(
-                        () -> {
-                            call("stock", HttpStatus.OK);
-                            call("vets", HttpStatus.OK);
-                            return node.discovery().diagnostics().problems().isEmpty();
-                        });
+        await().atMost(LIMIT).until(() -> {
+            call("stock", HttpStatus.OK);
+            call("vets", HttpStatus.OK);
+            return node.discovery().diagnostics().problems().isEmpty();
+        });
 
         assertShown();
         await().atMost(LIMIT)
-                .untilAsserted(
-                        () ->
-                                assertThat(
-                                                output.getOut()
-                                                        .lines()
-                                                        .filter(it -> it.contains("% of the")))
-                                        .map(
-                                                it ->
-                                                        it.replaceAll(
-                                                                ".*(WARN|INFO).*(Problem( ended)?): .* calls to (\\w+).*",
-                                                                "$1 $2 $4"))
-                                        .containsExactlyInAnyOrder(
-                                                "WARN Problem stock",
-                                                "WARN Problem vets",
-                                                "INFO Problem ended stock",
-                                                "INFO Problem ended vets"));
+                .untilAsserted(() -> assertThat(output.getOut().lines().filter(it -> it.contains("% of the")))
+                        .map(it -> it.replaceAll(".*(WARN|INFO).*(Problem( ended)?): .* calls to (\\w+).*", "$1 $2 $4"))
+                        .containsExactlyInAnyOrder(
+                                "WARN Problem stock",
+                                "WARN Problem vets",
+                                "INFO Problem ended stock",
+                                "INFO Problem ended vets"));
         assertThat(output.getOut()).doesNotContain("has been already registered");
     }
 
@@ -119,16 +101,11 @@ class ProblemsTest {
         List<String> inHealth = JsonPath.read(health, "$.components.gossip.details.problems");
         for (List<String> texts : List.of(onPage, inHealth)) {
             assertThat(texts)
-                    .map(
-                            it ->
-                                    it.replaceAll(
-                                            "^100 % of the (?:recent )?calls to (\\w+) fail.*",
-                                            "$1"))
+                    .map(it -> it.replaceAll("^100 % of the (?:recent )?calls to (\\w+) fail.*", "$1"))
                     .containsExactly(services);
         }
         assertThat(JsonPath.<String>read(health, "$.status")).isEqualTo("UP");
-        assertThat(MetersTest.read(shop, "gossip_problems", "calls_fail"))
-                .isEqualTo(services.length);
+        assertThat(MetersTest.read(shop, "gossip_problems", "calls_fail")).isEqualTo(services.length);
     }
 
     private double count(String service, String outcome) {
@@ -137,7 +114,8 @@ class ProblemsTest {
 
     private void register(String service, int port) {
         node.discovery().register(Instance.of(service, "id-" + port, "127.0.0.1", port));
-        await().atMost(LIMIT).until(() -> !node.discovery().select(service).entries().isEmpty());
+        await().atMost(LIMIT)
+                .until(() -> !node.discovery().select(service).entries().isEmpty());
     }
 
     private void call(String service, HttpStatus status) throws IOException {

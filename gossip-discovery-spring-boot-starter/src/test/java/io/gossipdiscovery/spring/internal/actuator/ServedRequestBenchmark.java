@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.internal.actuator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-
 import io.gossipdiscovery.internal.balancer.CallSeries;
 import io.gossipdiscovery.internal.balancer.CallWindow;
 import io.gossipdiscovery.spring.Applications;
@@ -12,17 +11,15 @@ import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
 import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler.IgnoredMeters;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.ObservationHandler;
-
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.http.server.observation.DefaultServerRequestObservationConvention;
 import org.springframework.http.server.observation.ServerRequestObservationContext;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
-
-import java.lang.management.ManagementFactory;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
 
 /** The cost of counting one served request, beside that of Micrometer's timer for it. */
 class ServedRequestBenchmark {
@@ -36,11 +33,8 @@ class ServedRequestBenchmark {
     @SuppressWarnings("deprecation") // Spring Boot 3 has only this constructor
     void countingCostsNoMoreThanTheTimer() {
         try (Applications applications = new Applications()) {
-            var application =
-                    applications.start("shop", new Class<?>[] {Applications.WebApplication.class});
-            var timer =
-                    new DefaultMeterObservationHandler(
-                            new SimpleMeterRegistry(), IgnoredMeters.LONG_TASK_TIMER);
+            var application = applications.start("shop", new Class<?>[] {Applications.WebApplication.class});
+            var timer = new DefaultMeterObservationHandler(new SimpleMeterRegistry(), IgnoredMeters.LONG_TASK_TIMER);
             List<Cost> ours = new ArrayList<>();
             List<Cost> micrometer = new ArrayList<>();
             for (int round = 0; round < 15; round++) {
@@ -48,16 +42,16 @@ class ServedRequestBenchmark {
                 micrometer.add(measure(timer));
             }
 
-            System.out.println(
-                    "Counting: " + median(ours) + ". Micrometer's timer: " + median(micrometer));
-            CallWindow window =
-                    application
-                            .getBean(NodeLifecycle.class)
-                            .discovery()
-                            .diagnostics()
-                            .servedRequests()
-                            .window();
-            assertThat(window.series(0, System.nanoTime()).between(0, CallSeries.SECONDS).calls())
+            System.out.println("Counting: " + median(ours) + ". Micrometer's timer: " + median(micrometer));
+            CallWindow window = application
+                    .getBean(NodeLifecycle.class)
+                    .discovery()
+                    .diagnostics()
+                    .servedRequests()
+                    .window();
+            assertThat(window.series(0, System.nanoTime())
+                            .between(0, CallSeries.SECONDS)
+                            .calls())
                     .isEqualTo(ours.size() * REQUESTS);
             assertThat(median(ours).nanos).isLessThanOrEqualTo(median(micrometer).nanos);
             assertThat(median(ours).bytes).isLessThanOrEqualTo(median(micrometer).bytes);
@@ -71,17 +65,13 @@ class ServedRequestBenchmark {
                 .get(all.size() / 2);
     }
 
-    private static Cost measure(
-            ObservationHandler<? super ServerRequestObservationContext> handler) {
-        var context =
-                new ServerRequestObservationContext(
-                        new MockHttpServletRequest("GET", "/orders/1"),
-                        new MockHttpServletResponse());
+    private static Cost measure(ObservationHandler<? super ServerRequestObservationContext> handler) {
+        var context = new ServerRequestObservationContext(
+                new MockHttpServletRequest("GET", "/orders/1"), new MockHttpServletResponse());
         context.setName("http.server.requests");
         context.setPathPattern("/orders/{id}");
         context.addLowCardinalityKeyValues(
-                new DefaultServerRequestObservationConvention()
-                        .getLowCardinalityKeyValues(context));
+                new DefaultServerRequestObservationConvention().getLowCardinalityKeyValues(context));
         long bytes = THREADS.getCurrentThreadAllocatedBytes();
         long nanos = THREADS.getCurrentThreadCpuTime();
         for (int i = 0; i < REQUESTS; i++) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.JsonPath;
-
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.ExternalState;
@@ -19,7 +18,12 @@ import io.gossipdiscovery.spring.discovery.SiteChangedEvent;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,17 +34,9 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
-
 import reactor.core.publisher.Mono;
 import reactor.netty.DisposableServer;
 import reactor.netty.http.server.HttpServer;
-
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /** What an application that is no link node shows about another site. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -50,14 +46,13 @@ class SitesTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private final Applications applications = new Applications();
-    private final ConfigurableApplicationContext shop =
-            applications.start(
-                    "shop",
-                    "management.endpoints.web.exposure.include=gossip,health,prometheus",
-                    "management.endpoint.health.show-details=always",
-                    // The link node must not become suspect if it replies late.
-                    "gossip.discovery.probe.timeout=10s",
-                    "gossip.discovery.probe.interval=30s");
+    private final ConfigurableApplicationContext shop = applications.start(
+            "shop",
+            "management.endpoints.web.exposure.include=gossip,health,prometheus",
+            "management.endpoint.health.show-details=always",
+            // The link node must not become suspect if it replies late.
+            "gossip.discovery.probe.timeout=10s",
+            "gossip.discovery.probe.interval=30s");
     private final GossipNode node = shop.getBean(GossipNode.class);
     private final GossipDiscovery link = startNode();
     private final List<DisposableServer> servers = new ArrayList<>();
@@ -73,30 +68,21 @@ class SitesTest {
     /** One test, because the start of an application takes long. */
     @Test
     void aSiteAppearsTakesCallsAndDisconnects(CapturedOutput log) {
-        shop.addApplicationListener(
-                ApplicationListener.forPayload(
-                        (Object event) -> {
-                            if (event instanceof SiteChangedEvent it) {
-                                events.add(
-                                        it.name()
-                                                + " "
-                                                + (it.after() == null
-                                                        ? "gone"
-                                                        : it.after().state()));
-                            }
-                        }));
+        shop.addApplicationListener(ApplicationListener.forPayload((Object event) -> {
+            if (event instanceof SiteChangedEvent it) {
+                events.add(it.name()
+                        + " "
+                        + (it.after() == null ? "gone" : it.after().state()));
+            }
+        }));
         assertThatThrownBy(() -> Applications.call(shop, "ledger--us"));
         assertThat(get("gossip") + get("health")).doesNotContain("\"site");
-        assertThat(MetersTest.get(shop, "prometheus"))
-                .doesNotContain("gossip_site", "gossip_failover");
+        assertThat(MetersTest.get(shop, "prometheus")).doesNotContain("gossip_site", "gossip_failover");
 
         importsAreNoInstancesOfThisSite();
         awaitEvents("us LINKED");
         noneFailover();
-        await().atMost(LIMIT)
-                .until(
-                        log::getOut,
-                        it -> it.contains("Calls to orders leave this site: none here"));
+        await().atMost(LIMIT).until(log::getOut, it -> it.contains("Calls to orders leave this site: none here"));
         anotherRegistryComesFirst();
         theSiteDisconnects();
         awaitEvents("us LINKED", "us DISCONNECTED");
@@ -108,8 +94,7 @@ class SitesTest {
         for (int i = 1; i <= 6; i++) {
             link.externalInstances()
                     .register(
-                            instance("orders", i, "team", "b")
-                                    .withRemote(new Instance.Remote("us", false, true, 0)),
+                            instance("orders", i, "team", "b").withRemote(new Instance.Remote("us", false, true, 0)),
                             ExternalState.ELSEWHERE);
         }
         Map<String, String> ingress = Map.of("management.port", "81");
@@ -181,20 +166,15 @@ class SitesTest {
 
         await().atMost(LIMIT)
                 .ignoreExceptions()
-                .untilAsserted(
-                        () ->
-                                assertThat(MetersTest.get(shop, "prometheus"))
-                                        .contains("gossip_members")
-                                        .doesNotContain("gossip_site", "gossip_failover"));
+                .untilAsserted(() -> assertThat(MetersTest.get(shop, "prometheus"))
+                        .contains("gossip_members")
+                        .doesNotContain("gossip_site", "gossip_failover"));
         awaitEvents("us gone");
     }
 
     private GossipDiscovery startNode() {
-        return RunningNode.start(
-                Settings.config(
-                        "bind.port=0",
-                        "seeds=" + node.discovery().self().address(),
-                        "cluster=" + node.cluster()));
+        return RunningNode.start(Settings.config(
+                "bind.port=0", "seeds=" + node.discovery().self().address(), "cluster=" + node.cluster()));
     }
 
     private Instance instance(String service, int number, String key, String value) {
@@ -204,29 +184,18 @@ class SitesTest {
 
     /** Starts a web server that answers each call with its port, and returns that port. */
     private int startServer() {
-        DisposableServer server =
-                HttpServer.create()
-                        .host("127.0.0.1")
-                        .port(0)
-                        .handle(
-                                (request, response) ->
-                                        response.sendString(Mono.just("" + request.hostPort())))
-                        .bindNow();
+        DisposableServer server = HttpServer.create()
+                .host("127.0.0.1")
+                .port(0)
+                .handle((request, response) -> response.sendString(Mono.just("" + request.hostPort())))
+                .bindNow();
         servers.add(server);
         return server.port();
     }
 
     private void announce(State state, String problem) {
         link.externalInstances()
-                .announce(
-                        new SiteLink(
-                                "eu",
-                                "us",
-                                0,
-                                state,
-                                Instant.now(),
-                                Duration.ofMillis(80),
-                                problem));
+                .announce(new SiteLink("eu", "us", 0, state, Instant.now(), Duration.ofMillis(80), problem));
     }
 
     private void awaitEvents(String... last) {
@@ -239,10 +208,8 @@ class SitesTest {
         await().atMost(LIMIT)
                 .pollDelay(Duration.ZERO)
                 .ignoreExceptions() // until the field exists
-                .untilAsserted(
-                        () ->
-                                assertThat(JsonPath.<Object>read(get(path), field))
-                                        .isEqualTo(expected));
+                .untilAsserted(() ->
+                        assertThat(JsonPath.<Object>read(get(path), field)).isEqualTo(expected));
     }
 
     private void awaitMeter(String metric, String label, double expected) {
@@ -250,9 +217,7 @@ class SitesTest {
                 .pollDelay(Duration.ZERO)
                 .ignoreExceptions() // until the meter exists
                 .untilAsserted(
-                        () ->
-                                assertThat(MetersTest.read(shop, metric, label))
-                                        .isCloseTo(expected, within(1e-9)));
+                        () -> assertThat(MetersTest.read(shop, metric, label)).isCloseTo(expected, within(1e-9)));
     }
 
     private String get(String path) {

@@ -2,9 +2,6 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotation;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-
-import org.jspecify.annotations.Nullable;
-
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -18,21 +15,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Describes in TypeScript the JSON that Actuator writes for some records. */
 final class TypeScriptDeclarations {
-    private static final Map<Class<?>, String> SIMPLE_TYPES =
-            Map.of(
-                    String.class, "string",
-                    Instant.class, "Instant",
-                    boolean.class, "boolean",
-                    Boolean.class, "boolean",
-                    int.class, "number",
-                    Integer.class, "number",
-                    long.class, "number",
-                    Long.class, "number",
-                    double.class, "number",
-                    Double.class, "number");
+    private static final Map<Class<?>, String> SIMPLE_TYPES = Map.of(
+            String.class, "string",
+            Instant.class, "Instant",
+            boolean.class, "boolean",
+            Boolean.class, "boolean",
+            int.class, "number",
+            Integer.class, "number",
+            long.class, "number",
+            Long.class, "number",
+            double.class, "number",
+            Double.class, "number");
 
     /** The records and enums that get a declaration. */
     private final Set<Class<?>> declared = new HashSet<>();
@@ -62,15 +59,13 @@ final class TypeScriptDeclarations {
     private String fields(Class<?> record, boolean areOptional) {
         StringBuilder fields = new StringBuilder();
         for (RecordComponent field : record.getRecordComponents()) {
-            boolean isOptional =
-                    areOptional || field.getAnnotatedType().isAnnotationPresent(Nullable.class);
+            boolean isOptional = areOptional || field.getAnnotatedType().isAnnotationPresent(Nullable.class);
             if (field.getAccessor().isAnnotationPresent(JsonUnwrapped.class)) {
                 fields.append(fields(field.getType(), isOptional));
             } else {
                 rejectJacksonAnnotations(field.getAccessor());
                 String type = reference(field.getGenericType());
-                fields.append(
-                        "    %s%s: %s;\n".formatted(field.getName(), isOptional ? "?" : "", type));
+                fields.append("    %s%s: %s;\n".formatted(field.getName(), isOptional ? "?" : "", type));
             }
         }
         return fields.toString();
@@ -107,8 +102,8 @@ final class TypeScriptDeclarations {
     /** If two types have the same name, the name of the enclosing class comes first. */
     private String name(Class<?> type) {
         String name = type.getSimpleName();
-        boolean isShared =
-                declared.stream().anyMatch(it -> it != type && it.getSimpleName().equals(name));
+        boolean isShared = declared.stream()
+                .anyMatch(it -> it != type && it.getSimpleName().equals(name));
         Class<?> enclosing = type.getEnclosingClass();
         return isShared && enclosing != null ? enclosing.getSimpleName() + name : name;
     }

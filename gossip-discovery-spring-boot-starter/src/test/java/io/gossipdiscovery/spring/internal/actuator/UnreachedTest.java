@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.spring.Applications;
-
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,8 +12,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
-
-import java.time.Duration;
 
 /** An application that advertises a wrong address. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -31,8 +29,7 @@ class UnreachedTest {
     @Test
     void healthAndLogSaySo(CapturedOutput output) {
         ConfigurableApplicationContext one = applications.start("one");
-        ConfigurableApplicationContext two =
-                applications.start("two", "gossip.discovery.advertise.address=127.0.0.3");
+        ConfigurableApplicationContext two = applications.start("two", "gossip.discovery.advertise.address=127.0.0.3");
 
         await().atMost(LIMIT).until(() -> isUnreached(two));
 
@@ -43,10 +40,9 @@ class UnreachedTest {
     }
 
     private static boolean isUnreached(ConfigurableApplicationContext context) {
-        return Boolean.TRUE.equals(
-                context.getBean(GossipHealthIndicator.class)
-                        .health()
-                        .getDetails()
-                        .get("unreached"));
+        return Boolean.TRUE.equals(context.getBean(GossipHealthIndicator.class)
+                .health()
+                .getDetails()
+                .get("unreached"));
     }
 }

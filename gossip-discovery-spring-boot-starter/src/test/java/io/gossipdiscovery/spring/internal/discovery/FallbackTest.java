@@ -8,13 +8,11 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.NodeId;
-
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.util.List;
-import java.util.Optional;
 
 class FallbackTest {
     private static final Instance POD = Instance.of("orders", "pod", "10.0.0.1", 8080);
@@ -24,11 +22,9 @@ class FallbackTest {
 
     @Test
     void anUnconfirmedInstanceRestrictsTheFallbackUntilItLeavesTheCatalog() {
-        for (Instance restricted :
-                List.of(POD.withStatus(InstanceStatus.OUT_OF_SERVICE), POD.withId("canary"))) {
+        for (Instance restricted : List.of(POD.withStatus(InstanceStatus.OUT_OF_SERVICE), POD.withId("canary"))) {
             Fallback fallback = fallback(NAME);
-            fallback.see(
-                    List.of(unconfirmed(POD.withId("other")), unconfirmed(restricted)), List.of());
+            fallback.see(List.of(unconfirmed(POD.withId("other")), unconfirmed(restricted)), List.of());
             assertThat(fallback.restriction()).isPresent();
 
             remembered = Optional.of(restricted);
@@ -46,8 +42,7 @@ class FallbackTest {
         remembered = Optional.empty(); // the node's history is limited
         fallback.see(List.of(), List.of());
 
-        assertThat(fallback.restriction().orElse("none"))
-                .startsWith(isSecure ? "none" : "pod uses TLS");
+        assertThat(fallback.restriction().orElse("none")).startsWith(isSecure ? "none" : "pod uses TLS");
     }
 
     private Fallback fallback(Instance name) {

@@ -2,8 +2,6 @@ package io.gossipdiscovery.spring.internal.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 class HeartbeatThrottleTest {
     private final Set<String> services = new HashSet<>(Set.of("orders"));
@@ -18,11 +17,10 @@ class HeartbeatThrottleTest {
     private final List<Long> heartbeats = new ArrayList<>();
     private long second;
 
-    private final HeartbeatThrottle throttle =
-            new HeartbeatThrottle(
-                    () -> Set.copyOf(services),
-                    task -> timers.put(second + ChangePublisher.HEARTBEAT_PAUSE.toSeconds(), task),
-                    () -> heartbeats.add(second));
+    private final HeartbeatThrottle throttle = new HeartbeatThrottle(
+            () -> Set.copyOf(services),
+            task -> timers.put(second + ChangePublisher.HEARTBEAT_PAUSE.toSeconds(), task),
+            () -> heartbeats.add(second));
 
     @Test
     void aRolloutCausesNoAdditionalHeartbeats() {

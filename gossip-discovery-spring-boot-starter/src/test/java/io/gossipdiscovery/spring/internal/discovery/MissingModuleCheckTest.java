@@ -8,7 +8,7 @@ import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.Applications.WebApplication;
 import io.gossipdiscovery.spring.internal.discovery.shop.ShopApplication;
 import io.gossipdiscovery.spring.internal.properties.MissingModuleException;
-
+import java.util.List;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.junit.jupiter.api.AfterEach;
@@ -32,10 +32,7 @@ import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Role;
-
 import reactor.core.publisher.Flux;
-
-import java.util.List;
 
 /** An application with another registry needs the migration module, which these tests lack. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -65,12 +62,8 @@ class MissingModuleCheckTest {
     @ParameterizedTest
     @ValueSource(classes = {BlockingRegistry.class, ReactiveRegistry.class})
     void anyOtherClientStopsTheStartAlsoWithLazyInitialization(Class<?> client) {
-        assertThatThrownBy(
-                        () ->
-                                applications.start(
-                                        "shop",
-                                        new Class<?>[] {ShopApplication.class, client},
-                                        "spring.main.lazy-initialization=true"))
+        assertThatThrownBy(() -> applications.start(
+                        "shop", new Class<?>[] {ShopApplication.class, client}, "spring.main.lazy-initialization=true"))
                 .isInstanceOf(MissingModuleException.class)
                 .hasMessageContainingAll(client.getName(), "gossip-discovery-migration");
     }
@@ -80,19 +73,15 @@ class MissingModuleCheckTest {
         applications.start("shop", new Class<?>[] {WebApplication.class, BlockingRegistry.class});
 
         assertThat(output)
-                .containsSubsequence(
-                        "has its own discovery client",
-                        "BlockingRegistry",
-                        "gossip-discovery-migration");
+                .containsSubsequence("has its own discovery client", "BlockingRegistry", "gossip-discovery-migration");
     }
 
     @Test
     void aDisabledClientAndFixedAddressesNeedNoModule() {
-        ConfigurableApplicationContext shop =
-                applications.start(
-                        "shop",
-                        "eureka.client.enabled=false",
-                        "spring.cloud.discovery.client.simple.instances.stock[0].uri=http://127.0.0.1:1");
+        ConfigurableApplicationContext shop = applications.start(
+                "shop",
+                "eureka.client.enabled=false",
+                "spring.cloud.discovery.client.simple.instances.stock[0].uri=http://127.0.0.1:1");
 
         assertThat(shop.getBean(DiscoveryClient.class).getInstances("stock")).hasSize(1);
     }
@@ -103,11 +92,11 @@ class MissingModuleCheckTest {
         String proxies = "spring.aop.proxy-target-class=" + usesSubclasses;
 
         ConfigurableApplicationContext shop =
-                applications.start(
-                        "shop", new Class<?>[] {ShopApplication.class, Aspect.class}, proxies);
+                applications.start("shop", new Class<?>[] {ShopApplication.class, Aspect.class}, proxies);
 
         assertThat(AopUtils.isAopProxy(shop.getBean("gossipDiscoveryClient"))).isTrue();
-        await().until(() -> shop.getBean(DiscoveryClient.class).getInstances("shop").size() == 1);
+        await().until(() ->
+                shop.getBean(DiscoveryClient.class).getInstances("shop").size() == 1);
         Class<?>[] withOther = {ShopApplication.class, Aspect.class, BlockingRegistry.class};
         assertThatThrownBy(() -> applications.start("shop", withOther, proxies))
                 .isInstanceOf(MissingModuleException.class);
@@ -115,7 +104,8 @@ class MissingModuleCheckTest {
 
     @Test
     void eurekaAloneNeedsNoModule() {
-        assertThat(startWithEureka("gossip.discovery.enabled=false").isRunning()).isTrue();
+        assertThat(startWithEureka("gossip.discovery.enabled=false").isRunning())
+                .isTrue();
     }
 
     private ConfigurableApplicationContext startWithEureka(String setting) {
@@ -135,8 +125,7 @@ class MissingModuleCheckTest {
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         static Advisor onEachLookup() {
             NameMatchMethodPointcutAdvisor advisor =
-                    new NameMatchMethodPointcutAdvisor(
-                            (MethodInterceptor) MethodInvocation::proceed);
+                    new NameMatchMethodPointcutAdvisor((MethodInterceptor) MethodInvocation::proceed);
             advisor.setMappedNames("getInstances");
             advisor.setClassFilter(new RootClassFilter(DiscoveryClient.class));
             return advisor;

@@ -7,24 +7,18 @@ import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.LoadBalancer;
-
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 
-import java.util.List;
-
 class ServiceBalancerTest {
 
     private static final String HOST = "10.0.0.1";
 
-    private final ServiceBalancer service =
-            new ServiceBalancer(
-                    "orders",
-                    Router.create(),
-                    new Binder().bindOrCreate("defaults", LoadBalancer.class),
-                    null);
+    private final ServiceBalancer service = new ServiceBalancer(
+            "orders", Router.create(), new Binder().bindOrCreate("defaults", LoadBalancer.class), null);
 
     @Test
     void whileAServiceSwitchesToTlsItsOldInstancesCountAsPlaintext() {
@@ -51,7 +45,6 @@ class ServiceBalancerTest {
 
     private static Candidate<ServiceInstance> instance(int port, boolean secure) {
         return Candidate.of(
-                new DefaultServiceInstance("orders-" + port, "orders", HOST, port, secure),
-                Priority.HEALTHY);
+                new DefaultServiceInstance("orders-" + port, "orders", HOST, port, secure), Priority.HEALTHY);
     }
 }

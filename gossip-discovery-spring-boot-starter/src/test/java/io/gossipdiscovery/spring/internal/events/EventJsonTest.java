@@ -4,13 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
-
-import tools.jackson.databind.json.JsonMapper;
-
 import java.math.BigDecimal;
 import java.net.URI;
 import java.time.DayOfWeek;
@@ -29,11 +22,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs with Jackson 3, and in the starter for Spring Boot 3 with Jackson 2. Both must agree. */
 class EventJsonTest {
-    private static final ZonedDateTime TIME =
-            ZonedDateTime.parse("2030-01-02T03:04:05.123456789+01:00[Europe/Paris]");
+    private static final ZonedDateTime TIME = ZonedDateTime.parse("2030-01-02T03:04:05.123456789+01:00[Europe/Paris]");
 
     private final JsonMapper json = EventJson.builder().build();
 
@@ -62,14 +59,10 @@ class EventJsonTest {
                 arguments(Locale.forLanguageTag("zh-Hant-TW"), "'zh-Hant-TW'"),
                 arguments(Size.LARGE, "'L'"),
                 arguments(
-                        new Keys(
-                                Map.of(Size.LARGE, 1),
-                                Map.of(Month.MAY, 2),
-                                Map.of(TIME.toLocalDate(), 3)),
+                        new Keys(Map.of(Size.LARGE, 1), Map.of(Month.MAY, 2), Map.of(TIME.toLocalDate(), 3)),
                         "{'sizes':{'L':1},'months':{'MAY':2},'days':{'2030-01-02':3}}"),
                 arguments(new Order("a", 1, Optional.of("b")), "{'id':'a','count':1,'note':'b'}"),
-                arguments(
-                        new Order(null, 0, Optional.empty()), "{'id':null,'count':0,'note':null}"),
+                arguments(new Order(null, 0, Optional.empty()), "{'id':null,'count':0,'note':null}"),
                 arguments(new Empty(), "{}"),
                 arguments(new WithConstructor("a", 1), "{'id':'a','count':1}"),
                 arguments(new WithFinalField("a"), "{'id':'a'}"),
@@ -92,7 +85,8 @@ class EventJsonTest {
 
     @Test
     void aDateMayHaveAnOffset() throws Exception {
-        assertThat(json.readValue("\"1970-01-01T00:00:00.001+00:00\"", Date.class)).hasTime(1);
+        assertThat(json.readValue("\"1970-01-01T00:00:00.001+00:00\"", Date.class))
+                .hasTime(1);
     }
 
     @Test
@@ -108,8 +102,7 @@ class EventJsonTest {
 
     record Order(String id, int count, Optional<String> note) {}
 
-    record Keys(
-            Map<Size, Integer> sizes, Map<Month, Integer> months, Map<LocalDate, Integer> days) {}
+    record Keys(Map<Size, Integer> sizes, Map<Month, Integer> months, Map<LocalDate, Integer> days) {}
 
     enum Size {
         LARGE;

@@ -2,14 +2,13 @@ package io.gossipdiscovery.spring.internal.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
-
-import java.util.List;
 
 class IncomingHeadersTest {
     @AfterEach
@@ -24,13 +23,12 @@ class IncomingHeadersTest {
     @ParameterizedTest
     @MethodSource("failures")
     void aRequestThatHasEndedHasNoHeaders(RuntimeException failure) {
-        var ended =
-                new MockHttpServletRequest() {
-                    @Override
-                    public Object getAttribute(String name) {
-                        throw failure;
-                    }
-                };
+        var ended = new MockHttpServletRequest() {
+            @Override
+            public Object getAttribute(String name) {
+                throw failure;
+            }
+        };
         RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(ended));
 
         assertThat(IncomingHeaders.current()).isSameAs(IncomingHeaders.NONE);

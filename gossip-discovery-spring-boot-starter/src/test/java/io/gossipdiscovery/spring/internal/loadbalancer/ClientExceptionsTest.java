@@ -5,7 +5,6 @@ import static io.gossipdiscovery.internal.balancer.ConnectionFailure.REFUSED;
 import static io.gossipdiscovery.internal.balancer.ConnectionFailure.TIMED_OUT;
 import static io.gossipdiscovery.internal.balancer.ConnectionFailure.TLS;
 import static io.gossipdiscovery.internal.balancer.ConnectionFailure.UNKNOWN_HOST;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -15,20 +14,6 @@ import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.netty.channel.ConnectTimeoutException;
-
-import org.apache.catalina.connector.ClientAbortException;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpMethod;
-import org.springframework.http.HttpStatus;
-import org.springframework.web.client.HttpClientErrorException;
-import org.springframework.web.client.HttpServerErrorException;
-import org.springframework.web.client.ResourceAccessException;
-import org.springframework.web.reactive.function.client.WebClientRequestException;
-
 import java.io.EOFException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -47,9 +32,20 @@ import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
+import org.apache.catalina.connector.ClientAbortException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.client.HttpClientErrorException;
+import org.springframework.web.client.HttpServerErrorException;
+import org.springframework.web.client.ResourceAccessException;
+import org.springframework.web.reactive.function.client.WebClientRequestException;
 
 /** Which exceptions show that the connection to an instance failed. */
 class ClientExceptionsTest {
@@ -87,12 +83,9 @@ class ClientExceptionsTest {
 
     @Test
     void hostNamesMayHaveUpperCaseLetters() {
-        GossipServiceInstance called =
-                new GossipServiceInstance(Instance.of("cart", "cart-1", "Cart-Host", 8080));
+        GossipServiceInstance called = new GossipServiceInstance(Instance.of("cart", "cart-1", "Cart-Host", 8080));
         ConnectException refused = new ConnectException("Connection refused");
-        assertThat(
-                        ClientExceptions.failureOf(
-                                webClient("http://cart-host:8080/port", refused), called, false))
+        assertThat(ClientExceptions.failureOf(webClient("http://cart-host:8080/port", refused), called, false))
                 .contains(REFUSED);
     }
 
@@ -128,20 +121,17 @@ class ClientExceptionsTest {
 
     @Test
     void aTimeoutOrAnInterruptionIsATimeout() {
-        assertThat(
-                        Stream.of(
-                                new SocketTimeoutException(),
-                                new IOException(new InterruptedException()),
-                                new TimeoutException()))
+        assertThat(Stream.of(
+                        new SocketTimeoutException(),
+                        new IOException(new InterruptedException()),
+                        new TimeoutException()))
                 .map(ClientExceptions::outcomeOf)
                 .containsOnly(Outcome.TIMEOUT);
     }
 
     @Test
     void aClientOfTheGatewayThatHangsUpIsNotTheFaultOfTheInstance() {
-        Throwable aborted =
-                blocking(
-                        "http://127.0.0.1:8080/port", new ClientAbortException(new EOFException()));
+        Throwable aborted = blocking("http://127.0.0.1:8080/port", new ClientAbortException(new EOFException()));
 
         assertThat(ClientExceptions.failureOf(aborted, CALLED, true)).isEmpty();
         assertThat(ClientExceptions.outcomeOf(aborted)).isEqualTo(Outcome.ABANDONED);
@@ -188,8 +178,7 @@ class ClientExceptionsTest {
     }
 
     private static WebClientRequestException webClient(String uri, Throwable cause) {
-        return new WebClientRequestException(
-                cause, HttpMethod.GET, URI.create(uri), new HttpHeaders());
+        return new WebClientRequestException(cause, HttpMethod.GET, URI.create(uri), new HttpHeaders());
     }
 
     /** Has the name of Reactor Netty's exception, which has no public constructor. */

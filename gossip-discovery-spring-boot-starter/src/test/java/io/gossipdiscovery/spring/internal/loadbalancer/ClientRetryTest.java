@@ -1,20 +1,16 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import static io.gossipdiscovery.spring.internal.loadbalancer.RetryRouting.CHOOSE_AGAIN;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.internal.balancer.Target;
-
+import java.net.ConnectException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.http.HttpMethod;
-
 import reactor.core.publisher.Mono;
-
-import java.net.ConnectException;
 
 /** When a request is sent again. */
 class ClientRetryTest {
@@ -54,12 +50,7 @@ class ClientRetryTest {
     /** A gateway filter may call another service with a client that also resends. */
     @Test
     void nestedCallsMakeTwoAttemptsTogether() {
-        assertThatThrownBy(
-                        () ->
-                                clientRetry.send(
-                                        true,
-                                        () -> send(false, 9, true),
-                                        () -> send(false, 9, true)))
+        assertThatThrownBy(() -> clientRetry.send(true, () -> send(false, 9, true), () -> send(false, 9, true)))
                 .hasRootCauseMessage("attempt 2");
         assertThat(attempts).isEqualTo(2);
     }
@@ -70,17 +61,14 @@ class ClientRetryTest {
         mayRepeat = false;
         ClientRetry.Attempt<String, RuntimeException> inner = () -> send(reactive, 1, true);
 
-        assertThatThrownBy(() -> clientRetry.send(true, inner, inner))
-                .hasRootCauseMessage("attempt 1");
+        assertThatThrownBy(() -> clientRetry.send(true, inner, inner)).hasRootCauseMessage("attempt 1");
         assertThat(attempts).isEqualTo(1);
     }
 
     private String send(boolean reactive, int failures, boolean cannotConnect) {
         if (!reactive) {
             return clientRetry.send(
-                    mayRepeat,
-                    () -> attempt(failures, cannotConnect),
-                    () -> attempt(failures, cannotConnect));
+                    mayRepeat, () -> attempt(failures, cannotConnect), () -> attempt(failures, cannotConnect));
         }
         Mono<String> attempt = Mono.fromSupplier(() -> attempt(failures, cannotConnect));
         return clientRetry.send(mayRepeat, tried -> attempt).blockOptional().orElseThrow();
@@ -91,12 +79,9 @@ class ClientRetryTest {
         if (++attempts > failures) {
             return "answer";
         }
-        RuntimeException failure =
-                new IllegalStateException(new ConnectException("attempt " + attempts));
+        RuntimeException failure = new IllegalStateException(new ConnectException("attempt " + attempts));
         if (cannotConnect) {
-            clientRetry.allow(
-                    failure,
-                    new Retry(new Target("127.0.0.1", 1), false, next -> true, CHOOSE_AGAIN));
+            clientRetry.allow(failure, new Retry(new Target("127.0.0.1", 1), false, next -> true, CHOOSE_AGAIN));
         }
         throw failure;
     }

@@ -8,9 +8,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-
 import com.sun.net.httpserver.HttpServer;
-
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Instance;
@@ -20,7 +18,23 @@ import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.loadbalancer.Clients.QueryResponses;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.http.HttpConnectTimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -40,25 +54,6 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancerRequest;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerRequestAdapter;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ConfigurableApplicationContext;
-
-import java.io.EOFException;
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.http.HttpConnectTimeoutException;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
-
-import javax.net.ssl.SSLHandshakeException;
 
 /** How many calls fail when an instance stops without notice. */
 @Tag("slow")
@@ -124,43 +119,32 @@ class FailedCallsTest {
     @Test
     void anEjectedInstanceReturnsWhileTheLogIsBlocked() throws Exception {
         CompletableFuture<Void> unblock = new CompletableFuture<>();
-        AppenderBase<ILoggingEvent> blocked =
-                new AppenderBase<>() {
-                    @Override
-                    protected void append(ILoggingEvent event) {
-                        unblock.join();
-                    }
-                };
+        AppenderBase<ILoggingEvent> blocked = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                unblock.join();
+            }
+        };
         blocked.start();
         Logger log = (Logger) LoggerFactory.getLogger(BalancerNodeAdapter.class);
         log.setLevel(Level.INFO);
         log.addAppender(blocked);
         try {
             providers.get(0).stopServing();
-            Future<?> calls =
-                    CompletableFuture.runAsync(() -> failedOf(resending, Caller.REST_CLIENT));
+            Future<?> calls = CompletableFuture.runAsync(() -> failedOf(resending, Caller.REST_CLIENT));
             await().atMost(LIMIT).until(calls::isDone);
             awaitEjected(resending, 0);
 
-            HttpServer again =
-                    HttpServer.create(
-                            new InetSocketAddress("127.0.0.1", providers.get(0).instance.port()),
-                            0);
-            again.createContext(
-                    "/",
-                    exchange -> {
-                        exchange.sendResponseHeaders(204, -1);
-                        exchange.close();
-                    });
+            HttpServer again = HttpServer.create(
+                    new InetSocketAddress("127.0.0.1", providers.get(0).instance.port()), 0);
+            again.createContext("/", exchange -> {
+                exchange.sendResponseHeaders(204, -1);
+                exchange.close();
+            });
             again.start();
             try {
                 await().atMost(LIMIT)
-                        .until(
-                                () ->
-                                        Caller.REST_CLIENT
-                                                        .in(resending)
-                                                        .apply("http://" + service + "/")
-                                                == null);
+                        .until(() -> Caller.REST_CLIENT.in(resending).apply("http://" + service + "/") == null);
             } finally {
                 again.stop(0);
             }
@@ -217,12 +201,11 @@ class FailedCallsTest {
 
     @Test
     void withoutEjectionEverySecondCallFails() {
-        ConfigurableApplicationContext withoutEjection =
-                start(
-                        "gossip.discovery.load-balancer.ejection-time=0",
-                        "gossip.discovery.load-balancer.choice=round-robin",
-                        NO_RETRY,
-                        NO_RESEND);
+        ConfigurableApplicationContext withoutEjection = start(
+                "gossip.discovery.load-balancer.ejection-time=0",
+                "gossip.discovery.load-balancer.choice=round-robin",
+                NO_RETRY,
+                NO_RESEND);
         awaitListed(withoutEjection, 2);
         warmUp(withoutEjection, Caller.REST_TEMPLATE);
 
@@ -234,7 +217,8 @@ class FailedCallsTest {
     @Test
     void anEjectionChangesNothingForOtherApplications() {
         GossipNode other = providers.get(1).node;
-        await().atMost(LIMIT).until(() -> other.discovery().select(service).entries().size() == 2);
+        await().atMost(LIMIT)
+                .until(() -> other.discovery().select(service).entries().size() == 2);
         NodeId owner = providers.get(0).node.discovery().self();
         warmUp(once, Caller.REST_TEMPLATE);
 
@@ -245,10 +229,7 @@ class FailedCallsTest {
         answers.from.clear();
         await().atMost(LIMIT).until(() -> answers.from.contains(owner));
         for (GossipNode node :
-                List.of(
-                        once.getBean(GossipNode.class),
-                        retrying.getBean(GossipNode.class),
-                        providers.get(1).node)) {
+                List.of(once.getBean(GossipNode.class), retrying.getBean(GossipNode.class), providers.get(1).node)) {
             assertThat(node.discovery().select(service).entries()).hasSize(2);
             assertThat(node.discovery().select(service).isLastResort()).isFalse();
         }
@@ -297,8 +278,7 @@ class FailedCallsTest {
         Function<String, String> call = Caller.REST_CLIENT.in(once);
 
         for (int i = 0; i < 4; i++) {
-            assertThatThrownBy(() -> call.apply("http://" + service + "/error"))
-                    .hasMessageContaining("503");
+            assertThatThrownBy(() -> call.apply("http://" + service + "/error")).hasMessageContaining("503");
         }
 
         assertThat(isEjected(once, 0)).isFalse();
@@ -317,15 +297,16 @@ class FailedCallsTest {
 
     @Test
     void withSpringsRetryFeignMakesNoFurtherAttempts() {
-        ConfigurableApplicationContext both =
-                start(LONG, "spring.cloud.loadbalancer.retry.enabled=true");
+        ConfigurableApplicationContext both = start(LONG, "spring.cloud.loadbalancer.retry.enabled=true");
         awaitListed(both, 2);
         providers.forEach(provider -> provider.redirects = true);
 
         assertThatThrownBy(() -> Caller.FEIGN.in(both).apply("http://" + service + "/"))
                 .isInstanceOf(RuntimeException.class);
 
-        assertThat(providers.stream().mapToInt(provider -> provider.redirected.get()).sum())
+        assertThat(providers.stream()
+                        .mapToInt(provider -> provider.redirected.get())
+                        .sum())
                 .isEqualTo(2);
     }
 
@@ -334,11 +315,10 @@ class FailedCallsTest {
         LoadBalancerClient client = once.getBean(LoadBalancerClient.class);
         assertThat(callable(once)).hasSize(2);
         providers.get(0).stopServing(); // a check would fail
-        LoadBalancerRequest<Object> slow =
-                instance -> {
-                    client.execute(service, instance, other -> "answer");
-                    throw new HttpConnectTimeoutException("");
-                };
+        LoadBalancerRequest<Object> slow = instance -> {
+            client.execute(service, instance, other -> "answer");
+            throw new HttpConnectTimeoutException("");
+        };
         var timed = new LoadBalancerRequestAdapter<>(slow, new DefaultRequestContext());
         var called = new GossipServiceInstance(providers.get(0).instance);
 
@@ -350,9 +330,7 @@ class FailedCallsTest {
 
     @Test
     @Tag("linux")
-    @EnabledOnOs(
-            value = OS.LINUX,
-            disabledReason = "Other systems may refuse when a backlog is full")
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "Other systems may refuse when a backlog is full")
     void anInstanceThatDoesNotAcceptConnectionsIsEjectedButNotReported() throws IOException {
         GossipDiscovery owner = providers.get(0).node.discovery();
         try (FullBacklog server = new FullBacklog()) {
@@ -387,15 +365,10 @@ class FailedCallsTest {
     /** Lets a call to an instance fail. */
     private void fail(Instance called, IOException failure) {
         callable(once);
-        assertThatThrownBy(
-                        () ->
-                                once.getBean(LoadBalancerClient.class)
-                                        .execute(
-                                                service,
-                                                new GossipServiceInstance(called),
-                                                instance -> {
-                                                    throw failure;
-                                                }))
+        assertThatThrownBy(() -> once.getBean(LoadBalancerClient.class)
+                        .execute(service, new GossipServiceInstance(called), instance -> {
+                            throw failure;
+                        }))
                 .isSameAs(failure);
     }
 
@@ -438,12 +411,10 @@ class FailedCallsTest {
     private void warmUp(ConfigurableApplicationContext context, Caller caller) {
         Function<String, String> call = caller.in(context);
         Set<String> answered = new HashSet<>();
-        await().atMost(LIMIT)
-                .until(
-                        () -> {
-                            answered.add(call.apply("http://" + service + "/"));
-                            return answered.size() == 2;
-                        });
+        await().atMost(LIMIT).until(() -> {
+            answered.add(call.apply("http://" + service + "/"));
+            return answered.size() == 2;
+        });
     }
 
     private int failedOf(ConfigurableApplicationContext context, Caller caller) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.JsonPath;
-
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.balancer.CandidateSubset;
@@ -22,24 +21,6 @@ import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.MeterRegistry;
-
-import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
-import org.springframework.cloud.client.loadbalancer.ResponseData;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
-import org.springframework.http.HttpStatus;
-import org.springframework.web.client.HttpClientErrorException.NotFound;
-import org.springframework.web.client.RestClient;
-
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -57,6 +38,22 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.client.loadbalancer.ResponseData;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.client.HttpClientErrorException.NotFound;
+import org.springframework.web.client.RestClient;
 
 /**
  * When calls go to the address in {@code load-balancer.fallback}. By default, no call is retried.
@@ -113,8 +110,7 @@ class FallbackCallsTest {
                 "gossip.discovery.load-balancer.fallback=" + fallback,
                 "gossip.discovery.load-balancer.retry=false",
                 "spring.cloud.loadbalancer.retry.enabled=false",
-                "spring.cloud.discovery.client.simple.instances.fixed[0].uri=http://127.0.0.1:"
-                        + pod.instance.port(),
+                "spring.cloud.discovery.client.simple.instances.fixed[0].uri=http://127.0.0.1:" + pod.instance.port(),
                 "management.endpoints.web.exposure.include=gossip");
     }
 
@@ -174,7 +170,8 @@ class FallbackCallsTest {
         }
         calling.until(call, "fallback"::equals);
 
-        NodeDiagnostics diagnostics = caller.getBean(NodeLifecycle.class).discovery().diagnostics();
+        NodeDiagnostics diagnostics =
+                caller.getBean(NodeLifecycle.class).discovery().diagnostics();
         assertThat(diagnostics.diagnose().problems())
                 .filteredOn(it -> it.services().contains(service))
                 .allMatch(it -> it.kind() == ProblemKind.CALLS_FAIL);
@@ -184,17 +181,11 @@ class FallbackCallsTest {
     /** Makes a call that succeeds only at the fallback, and returns the id of the instance. */
     private String callFailingPod() throws IOException {
         StringBuilder id = new StringBuilder();
-        caller.getBean(LoadBalancerClient.class)
-                .execute(
-                        service,
-                        it -> {
-                            id.append(it.getInstanceId());
-                            HttpStatus status =
-                                    balancer(caller).isFallback(it)
-                                            ? HttpStatus.OK
-                                            : HttpStatus.BAD_GATEWAY;
-                            return new ResponseData(status, null, null, null);
-                        });
+        caller.getBean(LoadBalancerClient.class).execute(service, it -> {
+            id.append(it.getInstanceId());
+            HttpStatus status = balancer(caller).isFallback(it) ? HttpStatus.OK : HttpStatus.BAD_GATEWAY;
+            return new ResponseData(status, null, null, null);
+        });
         return id.toString();
     }
 
@@ -213,19 +204,9 @@ class FallbackCallsTest {
     void anotherSiteComesBeforeTheFallback() {
         GossipDiscovery node = node(caller);
         node.externalInstances()
-                .announce(
-                        new SiteLink(
-                                "eu",
-                                "us",
-                                0,
-                                SiteLink.State.LINKED,
-                                Instant.EPOCH,
-                                Duration.ZERO,
-                                ""));
+                .announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, ""));
         node.externalInstances()
-                .register(
-                        instance.withRemote(new Instance.Remote("us", true, true, 0)),
-                        ExternalState.ELSEWHERE);
+                .register(instance.withRemote(new Instance.Remote("us", true, true, 0)), ExternalState.ELSEWHERE);
         await().atMost(LIMIT).until(() -> !node.select(service).instances().isEmpty());
 
         assertThat(Stream.generate(() -> call(caller)).limit(20)).containsOnly("pod");
@@ -252,8 +233,7 @@ class FallbackCallsTest {
     @ParameterizedTest
     @EnumSource
     void inEachStatusOnlyARestrictionRulesTheFallbackOut(Restriction restriction) {
-        for (InstanceStatus status :
-                EnumSet.complementOf(EnumSet.of(InstanceStatus.OUT_OF_SERVICE))) {
+        for (InstanceStatus status : EnumSet.complementOf(EnumSet.of(InstanceStatus.OUT_OF_SERVICE))) {
             node(caller).register(instance.withStatus(status));
             assertThat(chosen(service)).as("%s", status).isNotEqualTo("none");
             node(caller).register(restriction.change.apply(instance.withStatus(status)));
@@ -273,11 +253,9 @@ class FallbackCallsTest {
         Map<String, Instance> pods = new TreeMap<>();
         try (Provider peer = peer()) {
             for (int step = 0; step < 60; step++) {
-                Instance changed =
-                        instance.withId("pod-" + random.nextInt(3))
-                                .withStatus(statuses[random.nextInt(statuses.length)])
-                                .withMetadata(
-                                        random.nextInt(5) == 0 ? "canary" : "step", "" + step);
+                Instance changed = instance.withId("pod-" + random.nextInt(3))
+                        .withStatus(statuses[random.nextInt(statuses.length)])
+                        .withMetadata(random.nextInt(5) == 0 ? "canary" : "step", "" + step);
                 if (random.nextBoolean()) {
                     pods.put(changed.id(), changed);
                     peer.node.discovery().register(changed);
@@ -298,18 +276,15 @@ class FallbackCallsTest {
 
     private static List<String> acceptable(Collection<Instance> pods) {
         Predicate<Instance> isCanary = it -> it.metadata().containsKey("canary");
-        Function<InstanceStatus, List<String>> unfiltered =
-                status ->
-                        pods.stream()
-                                .filter(isCanary.negate().and(it -> it.status() == status))
-                                .map(Instance::id)
-                                .toList();
+        Function<InstanceStatus, List<String>> unfiltered = status -> pods.stream()
+                .filter(isCanary.negate().and(it -> it.status() == status))
+                .map(Instance::id)
+                .toList();
         List<String> up = unfiltered.apply(InstanceStatus.UP);
         if (!up.isEmpty()) {
             return up;
         }
-        if (pods.stream()
-                .noneMatch(isCanary.or(it -> it.status() == InstanceStatus.OUT_OF_SERVICE))) {
+        if (pods.stream().noneMatch(isCanary.or(it -> it.status() == InstanceStatus.OUT_OF_SERVICE))) {
             return List.of("fallback");
         }
         List<String> draining = unfiltered.apply(InstanceStatus.DRAINING);
@@ -319,7 +294,10 @@ class FallbackCallsTest {
     private static Provider peer() {
         GossipNode seed = caller.getBean(GossipNode.class);
         return new Provider(
-                "other", "other", seed.cluster(), seed.discovery().self().address().toString());
+                "other",
+                "other",
+                seed.cluster(),
+                seed.discovery().self().address().toString());
     }
 
     @Test
@@ -329,17 +307,14 @@ class FallbackCallsTest {
             peer.node.discovery().register(instance.withPort(server.instance.port()));
             peer.node
                     .discovery()
-                    .register(
-                            Restriction.OUT_OF_SERVICE.change.apply(
-                                    instance.withId("idle").withPort(peer.instance.port())));
-            await().atMost(LIMIT).until(() -> node(caller).catalog().all(service).size() == 2);
+                    .register(Restriction.OUT_OF_SERVICE.change.apply(
+                            instance.withId("idle").withPort(peer.instance.port())));
+            await().atMost(LIMIT)
+                    .until(() -> node(caller).catalog().all(service).size() == 2);
 
             peer.node.close(); // both ports stay open
             await().atMost(LIMIT)
-                    .until(
-                            () ->
-                                    node(caller).catalog().all(service).stream()
-                                            .noneMatch(CatalogEntry::isRegistered));
+                    .until(() -> node(caller).catalog().all(service).stream().noneMatch(CatalogEntry::isRegistered));
 
             assertThat(chosen(service)).isEqualTo("pod");
             assertThat(balancer(caller).balancer().offer(CandidateSubset.ALL, System.nanoTime()))
@@ -367,34 +342,32 @@ class FallbackCallsTest {
         assertThat(target(caller, "http")).hasScheme("http");
         assertThat(target(caller, "https")).hasScheme("https").hasPort(platform.instance.port());
         try (ConfigurableApplicationContext secure = start("https://{service}")) {
-            assertThat(target(secure, "http")).hasScheme("https").hasHost(service).hasPort(443);
+            assertThat(target(secure, "http"))
+                    .hasScheme("https")
+                    .hasHost(service)
+                    .hasPort(443);
         }
     }
 
     private URI target(ConfigurableApplicationContext from, String scheme) {
         LoadBalancerClient client = from.getBean(LoadBalancerClient.class);
-        return client.reconstructURI(
-                client.choose(service), URI.create(scheme + "://" + service + "/"));
+        return client.reconstructURI(client.choose(service), URI.create(scheme + "://" + service + "/"));
     }
 
     @Test
     void theMetersCountTheEjectionTheRetryAndTheCallsThroughTheFallback() {
-        try (ConfigurableApplicationContext retrying =
-                APPLICATIONS.start(
-                        "caller",
-                        new Class<?>[] {Clients.class},
-                        "gossip.discovery.load-balancer.fallback=http://127.0.0.1:"
-                                + platform.instance.port(),
-                        "spring.cloud.loadbalancer.retry.enabled=false",
-                        "gossip.discovery.load-balancer.retry=true")) {
+        try (ConfigurableApplicationContext retrying = APPLICATIONS.start(
+                "caller",
+                new Class<?>[] {Clients.class},
+                "gossip.discovery.load-balancer.fallback=http://127.0.0.1:" + platform.instance.port(),
+                "spring.cloud.loadbalancer.retry.enabled=false",
+                "gossip.discovery.load-balancer.retry=true")) {
             node(retrying).register(instance.withPort(1));
-            ToDoubleFunction<String> count =
-                    name ->
-                            retrying.getBean(MeterRegistry.class)
-                                    .get(name)
-                                    .tag("gossip.service", service)
-                                    .functionCounter()
-                                    .count();
+            ToDoubleFunction<String> count = name -> retrying.getBean(MeterRegistry.class)
+                    .get(name)
+                    .tag("gossip.service", service)
+                    .functionCounter()
+                    .count();
 
             assertThat(Stream.generate(() -> call(retrying)).limit(3)).containsOnly("platform");
 
@@ -424,13 +397,8 @@ class FallbackCallsTest {
     }
 
     private String shownState(ConfigurableApplicationContext in) {
-        String url =
-                "http://127.0.0.1:"
-                        + Applications.port(in)
-                        + "/actuator/gossip/services/"
-                        + service;
-        return JsonPath.read(
-                RestClient.create().get().uri(url).retrieve().body(String.class), "state");
+        String url = "http://127.0.0.1:" + Applications.port(in) + "/actuator/gossip/services/" + service;
+        return JsonPath.read(RestClient.create().get().uri(url).retrieve().body(String.class), "state");
     }
 
     private ServiceBalancer balancer(ConfigurableApplicationContext in) {
@@ -445,9 +413,8 @@ class FallbackCallsTest {
     static class Filter {
         @Bean
         InstanceFilter withoutCanaries() {
-            return it ->
-                    !it.getMetadata().containsKey("canary")
-                            && !it.getServiceId().equals("rejected");
+            return it -> !it.getMetadata().containsKey("canary")
+                    && !it.getServiceId().equals("rejected");
         }
     }
 }

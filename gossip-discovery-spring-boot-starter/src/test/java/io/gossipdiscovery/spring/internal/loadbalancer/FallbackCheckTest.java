@@ -10,7 +10,13 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,14 +27,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.time.Duration;
-import java.util.List;
 
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
@@ -45,19 +43,16 @@ class FallbackCheckTest {
     }
 
     @Test
-    void aFallbackThatAcceptsNoConnectionIsToldOnceUntilItIsMended(CapturedOutput output)
-            throws IOException {
+    void aFallbackThatAcceptsNoConnectionIsToldOnceUntilItIsMended(CapturedOutput output) throws IOException {
         // A socket that is bound but does not listen keeps its port, and accepts no connection.
         Socket closed = new Socket();
         closed.bind(new InetSocketAddress("127.0.0.1", 0));
         int port = closed.getLocalPort();
-        var caller =
-                applications.start(
-                        "shop",
-                        new Class<?>[] {Clients.class, QuickCheck.class},
-                        "gossip.discovery.load-balancer.fallback=http://127.0.0.1:" + port,
-                        "spring.cloud.discovery.client.simple.instances.fixed[0].uri=http://127.0.0.1:"
-                                + pod.instance.port());
+        var caller = applications.start(
+                "shop",
+                new Class<?>[] {Clients.class, QuickCheck.class},
+                "gossip.discovery.load-balancer.fallback=http://127.0.0.1:" + port,
+                "spring.cloud.discovery.client.simple.instances.fixed[0].uri=http://127.0.0.1:" + pod.instance.port());
         RunningNode node = caller.getBean(NodeLifecycle.class).discovery();
         for (String service : List.of("fixed", "orders")) {
             node.register(Instance.of(service, "pod", "127.0.0.1", pod.instance.port()));
@@ -67,19 +62,12 @@ class FallbackCheckTest {
         }
 
         await().atMost(LIMIT)
-                .untilAsserted(
-                        () ->
-                                assertThat(node.diagnostics().diagnose().problems())
-                                        .map(
-                                                Problem::kind,
-                                                Problem::services,
-                                                Problem::affectsCalls)
-                                        .containsExactly(
-                                                tuple(
-                                                        ProblemKind.FALLBACK_UNREACHABLE,
-                                                        List.of("orders"),
-                                                        false)));
-        assertThat(node.diagnostics().problems()).as("what health and the alerts see").isEmpty();
+                .untilAsserted(() -> assertThat(node.diagnostics().diagnose().problems())
+                        .map(Problem::kind, Problem::services, Problem::affectsCalls)
+                        .containsExactly(tuple(ProblemKind.FALLBACK_UNREACHABLE, List.of("orders"), false)));
+        assertThat(node.diagnostics().problems())
+                .as("what health and the alerts see")
+                .isEmpty();
         assertThat(Caller.REST_CLIENT.in(caller).apply("http://orders/")).isEqualTo("pod");
 
         closed.close();

@@ -6,14 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
-
-import java.time.Duration;
 
 /** Which instances of a discovery client the load balancer may choose. */
 class InstanceLookupTest {
@@ -23,8 +21,7 @@ class InstanceLookupTest {
     void theLoadBalancerDoesNotChooseAnInstanceWithoutPort(boolean isReactive) {
         try (Applications applications = new Applications()) {
             ConfigurableApplicationContext context =
-                    applications.start(
-                            "shop", "spring.cloud.discovery.reactive.enabled=" + isReactive);
+                    applications.start("shop", "spring.cloud.discovery.reactive.enabled=" + isReactive);
             GossipNode node = context.getBean(GossipNode.class);
             node.discovery().register(Instance.of("cart", "worker", "127.0.0.1", 0));
             node.discovery().register(Instance.of("cart", "called", "127.0.0.1", 8080));

@@ -5,7 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,9 +17,6 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.mock.env.MockEnvironment;
-
-import java.time.Duration;
-import java.util.Map;
 
 @Tag("slow")
 @Tag("boot3")
@@ -31,8 +29,7 @@ class LoadBalancerDefaultsTest {
     @CsvSource({
         "a,,a,a", ",a,a,a", "a,b,a,b", ",,,",
     })
-    void aZoneThatIsNotSetGetsTheValueOfTheOther(
-            String ours, String theirs, String zone, String preferred) {
+    void aZoneThatIsNotSetGetsTheValueOfTheOther(String ours, String theirs, String zone, String preferred) {
         set(LoadBalancerDefaults.OWN_ZONE, ours);
         set(LoadBalancerDefaults.CALLER_ZONE, theirs);
 
@@ -69,20 +66,15 @@ class LoadBalancerDefaultsTest {
         try (Applications applications = new Applications()) {
             applications.start("stock", "gossip.discovery.zone=north");
             applications.start("stock", "spring.cloud.loadbalancer.zone=south");
-            ConfigurableApplicationContext caller =
-                    applications.start(
-                            "shop",
-                            "gossip.discovery.zone=south",
-                            "spring.cloud.loadbalancer.configurations=zone-preference");
+            ConfigurableApplicationContext caller = applications.start(
+                    "shop", "gossip.discovery.zone=south", "spring.cloud.loadbalancer.configurations=zone-preference");
             await().atMost(LIMIT)
-                    .until(
-                            () ->
-                                    caller.getBean(GossipNode.class)
-                                                    .discovery()
-                                                    .select("stock")
-                                                    .entries()
-                                                    .size()
-                                            == 2);
+                    .until(() -> caller.getBean(GossipNode.class)
+                                    .discovery()
+                                    .select("stock")
+                                    .entries()
+                                    .size()
+                            == 2);
 
             assertThat(caller.getBean(LoadBalancerZoneConfig.class).getZone()).isEqualTo("south");
             LoadBalancerClient client = caller.getBean(LoadBalancerClient.class);

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import static io.gossipdiscovery.spring.BootLine.IS_BOOT_3;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
@@ -10,7 +9,15 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.net.ConnectException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,16 +35,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.util.CollectionUtils;
-
-import java.net.ConnectException;
-import java.net.URI;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.IntStream;
 
 /** Which instances are called, with each configuration of Spring Cloud LoadBalancer. */
 @Tag("slow")
@@ -85,11 +82,10 @@ class LoadBalancerModesTest {
         refuse(pinned);
 
         assertThat(chosen(pinned)).isNotEmpty().doesNotContain(pinned, "none");
-        Provider other =
-                providers.stream()
-                        .filter(provider -> !provider.instance.id().equals(pinned))
-                        .findFirst()
-                        .orElseThrow();
+        Provider other = providers.stream()
+                .filter(provider -> !provider.instance.id().equals(pinned))
+                .findFirst()
+                .orElseThrow();
         other.node.discovery().deregister(other.instance);
         // The only instance left is ejected, so it is called all the same.
         await().atMost(SOON).untilAsserted(() -> assertThat(chosen("")).containsOnly(pinned));
@@ -105,8 +101,7 @@ class LoadBalancerModesTest {
         start(stock + "instance-id=stock-1", stock + "uri=http://127.0.0.1:8080");
 
         assertThat(chosen("stock", "")).containsOnly("stock-1");
-        await().atMost(SOON)
-                .untilAsserted(() -> assertThat(chosen("")).contains("cart-1", "cart-2"));
+        await().atMost(SOON).untilAsserted(() -> assertThat(chosen("")).contains("cart-1", "cart-2"));
     }
 
     private void start(String... properties) {
@@ -120,32 +115,22 @@ class LoadBalancerModesTest {
         String seed = node.discovery().self().address().toString();
         providers.add(new Provider("cart", "cart-" + number, node.cluster(), seed));
         await().atMost(LIMIT)
-                .until(
-                        () ->
-                                node.discovery().select("cart").entries().stream()
-                                        .anyMatch(l -> l.instance().id().equals("cart-" + number)));
+                .until(() -> node.discovery().select("cart").entries().stream()
+                        .anyMatch(l -> l.instance().id().equals("cart-" + number)));
     }
 
     /** Reports a refused connection to an instance. */
     private void refuse(String id) {
-        Provider called =
-                providers.stream()
-                        .filter(provider -> provider.instance.id().equals(id))
-                        .findFirst()
-                        .orElseThrow();
+        Provider called = providers.stream()
+                .filter(provider -> provider.instance.id().equals(id))
+                .findFirst()
+                .orElseThrow();
         called.stopServing();
         ServiceInstance instance = new GossipServiceInstance(called.instance);
         assertThatIOException()
-                .isThrownBy(
-                        () ->
-                                context.getBean(LoadBalancerClient.class)
-                                        .execute(
-                                                "cart",
-                                                instance,
-                                                chosen -> {
-                                                    throw new ConnectException(
-                                                            "Connection refused");
-                                                }));
+                .isThrownBy(() -> context.getBean(LoadBalancerClient.class).execute("cart", instance, chosen -> {
+                    throw new ConnectException("Connection refused");
+                }));
     }
 
     /** Returns the ids of the instances chosen for six calls with a session cookie. */
@@ -157,23 +142,17 @@ class LoadBalancerModesTest {
         LoadBalancerClient client = context.getBean(LoadBalancerClient.class);
         HttpHeaders headers = new HttpHeaders();
         headers.set("X-Version", "1.0");
-        Request<RequestDataContext> request =
-                new DefaultRequest<>(
-                        new RequestDataContext(
-                                new RequestData(
-                                        HttpMethod.GET,
-                                        URI.create("http://" + service + "/"),
-                                        headers,
-                                        CollectionUtils.toMultiValueMap(
-                                                Map.of("sc-lb-instance-id", List.of(cookie))),
-                                        Map.of())));
+        Request<RequestDataContext> request = new DefaultRequest<>(new RequestDataContext(new RequestData(
+                HttpMethod.GET,
+                URI.create("http://" + service + "/"),
+                headers,
+                CollectionUtils.toMultiValueMap(Map.of("sc-lb-instance-id", List.of(cookie))),
+                Map.of())));
         Set<String> chosen = new HashSet<>();
-        IntStream.range(0, 6)
-                .forEach(
-                        i -> {
-                            ServiceInstance instance = client.choose(service, request);
-                            chosen.add(instance == null ? "none" : instance.getInstanceId());
-                        });
+        IntStream.range(0, 6).forEach(i -> {
+            ServiceInstance instance = client.choose(service, request);
+            chosen.add(instance == null ? "none" : instance.getInstanceId());
+        });
         return chosen;
     }
 

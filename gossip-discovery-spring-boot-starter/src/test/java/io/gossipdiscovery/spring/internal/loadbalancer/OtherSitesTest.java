@@ -13,7 +13,15 @@ import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.discovery.SingleNode;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -24,16 +32,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.context.ConfigurableApplicationContext;
-
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.UUID;
-import java.util.concurrent.Callable;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Real calls to a service that also runs in the site us. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -47,25 +45,14 @@ class OtherSitesTest {
 
     @BeforeAll
     void start() {
-        context =
-                applications.start(
-                        "caller",
-                        new Class<?>[] {Clients.class},
-                        "gossip.discovery.load-balancer.ejection-time=1m");
+        context = applications.start(
+                "caller", new Class<?>[] {Clients.class}, "gossip.discovery.load-balancer.ejection-time=1m");
         node = context.getBean(NodeLifecycle.class);
         far = new Provider("any", "far", "test-" + UUID.randomUUID(), "");
         providers.add(far);
         node.discovery()
                 .externalInstances()
-                .announce(
-                        new SiteLink(
-                                "eu",
-                                "us",
-                                0,
-                                SiteLink.State.LINKED,
-                                Instant.EPOCH,
-                                Duration.ZERO,
-                                ""));
+                .announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, ""));
     }
 
     @AfterAll
@@ -88,7 +75,8 @@ class OtherSitesTest {
         near.stopServing(); // the catalog still has it
         assertThat(client.apply(url + "/")).isEqualTo("far");
         near.kill();
-        until(() -> client.apply(url + "/").equals("far") && node.catalog().all(service).isEmpty());
+        until(() -> client.apply(url + "/").equals("far")
+                && node.catalog().all(service).isEmpty());
         assertThatException().isThrownBy(() -> client.apply(url + "--eu/"));
 
         provide(service, "back");
@@ -107,10 +95,8 @@ class OtherSitesTest {
         near.stopServing();
         near.node.discovery().leave(SingleNode.LIMIT);
 
-        until(
-                () ->
-                        client.apply("http://stock/").equals("far")
-                                && node.catalog().all("stock").isEmpty());
+        until(() -> client.apply("http://stock/").equals("far")
+                && node.catalog().all("stock").isEmpty());
     }
 
     @Test
@@ -120,12 +106,10 @@ class OtherSitesTest {
         importAs("cart", far.instance.withId("gone").withPort(1));
         ApplicationRouting routing = context.getBean(ApplicationRouting.class);
 
-        until(
-                () ->
-                        client.apply("http://cart/").equals("far")
-                                && routing.select(node.catalog(), "cart", System.nanoTime())
-                                        .remoteLeftOut()
-                                        .containsValue(InstanceState.EJECTED));
+        until(() -> client.apply("http://cart/").equals("far")
+                && routing.select(node.catalog(), "cart", System.nanoTime())
+                        .remoteLeftOut()
+                        .containsValue(InstanceState.EJECTED));
     }
 
     @Test
@@ -138,40 +122,29 @@ class OtherSitesTest {
             assertThat(blocking.getInstances(name))
                     .isEqualTo(reactive.getInstances(name).collectList().block())
                     .singleElement()
-                    .satisfies(
-                            it -> {
-                                assertThat(it.getServiceId()).isEqualTo(name);
-                                assertThat(it.getMetadata()).containsEntry("gossip.site", "us");
-                            });
+                    .satisfies(it -> {
+                        assertThat(it.getServiceId()).isEqualTo(name);
+                        assertThat(it.getMetadata()).containsEntry("gossip.site", "us");
+                    });
         }
-        assertThat(
-                        PrometheusTargets.of(
-                                        node.discovery()
-                                                .diagnostics()
-                                                .monitoredInstances(Instant.now()))
-                                .toString())
+        assertThat(PrometheusTargets.of(node.discovery().diagnostics().monitoredInstances(Instant.now()))
+                        .toString())
                 .contains("caller")
                 .doesNotContain("--us");
     }
 
     private void importAs(String service, Instance instance) {
-        Instance imported =
-                instance.withService(service)
-                        .withMetadata(Map.of("management.port", "81"))
-                        .withRemote(new Instance.Remote("us", true, true, 0));
+        Instance imported = instance.withService(service)
+                .withMetadata(Map.of("management.port", "81"))
+                .withRemote(new Instance.Remote("us", true, true, 0));
         node.discovery().externalInstances().register(imported, ExternalState.ELSEWHERE);
-        until(
-                () ->
-                        node.discovery()
-                                .select(imported.qualifiedService())
-                                .instances()
-                                .contains(imported));
+        until(() ->
+                node.discovery().select(imported.qualifiedService()).instances().contains(imported));
     }
 
     private Provider provide(String service, String id) {
-        Provider provider =
-                new Provider(
-                        service, id, node.cluster(), node.discovery().self().address().toString());
+        Provider provider = new Provider(
+                service, id, node.cluster(), node.discovery().self().address().toString());
         providers.add(provider);
         until(() -> node.discovery().select(service).instances().contains(provider.instance));
         return provider;

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.DocumentContext;
 import com.jayway.jsonpath.JsonPath;
-
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.Outcome;
@@ -19,7 +18,10 @@ import io.gossipdiscovery.spring.Settings;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -35,11 +37,6 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.client.RestClient;
-
-import java.time.Duration;
-import java.util.List;
-import java.util.UUID;
-import java.util.function.Consumer;
 
 /**
  * The calls go through the application's balancer, at times that the test chooses. Each test has a
@@ -65,31 +62,28 @@ class OutlierReportTest {
 
     @BeforeAll
     void start() {
-        shop =
-                applications.start(
-                        "shop",
-                        "management.endpoints.web.exposure.include=gossip,metrics",
-                        // A provider must not become suspect if it replies late.
-                        "gossip.discovery.probe.timeout=10s",
-                        "gossip.discovery.probe.interval=30s",
-                        "logging.level." + BalancerNodeAdapter.class.getPackageName() + "=info");
+        shop = applications.start(
+                "shop",
+                "management.endpoints.web.exposure.include=gossip,metrics",
+                // A provider must not become suspect if it replies late.
+                "gossip.discovery.probe.timeout=10s",
+                "gossip.discovery.probe.interval=30s",
+                "logging.level." + BalancerNodeAdapter.class.getPackageName() + "=info");
         node = shop.getBean(NodeLifecycle.class);
     }
 
     @BeforeEach
     void register() {
         service = "stock" + ++services;
-        provider =
-                RunningNode.start(
-                        Settings.config(
-                                "bind.port=0",
-                                "seeds=" + node.discovery().self().address(),
-                                "cluster=" + node.cluster()));
+        provider = RunningNode.start(Settings.config(
+                "bind.port=0", "seeds=" + node.discovery().self().address(), "cluster=" + node.cluster()));
         List.of(1, 2, BAD).forEach(port -> provider.register(instance(port)));
         awaitCallable(3);
         choose();
-        balancer =
-                shop.getBean(ApplicationRouting.class).balancer(service).orElseThrow().balancer();
+        balancer = shop.getBean(ApplicationRouting.class)
+                .balancer(service)
+                .orElseThrow()
+                .balancer();
         now = System.nanoTime();
     }
 
@@ -120,8 +114,7 @@ class OutlierReportTest {
         assertThat(answer.<List<String>>read("$.calls[?(@.id == 'id-3')].why"))
                 .singleElement()
                 .asString()
-                .matches(
-                        "(\\d+) of its last \\1 calls got an error, a 4xx or a redirect; on the others, 0 of 40");
+                .matches("(\\d+) of its last \\1 calls got an error, a 4xx or a redirect; on the others, 0 of 40");
         assertThat(answer.<List<Integer>>read("$.calls[?(@.id == 'id-1')].millis"))
                 .containsExactly(40);
         assertThat(get(meter + "&tag=reason:failing").<Double>read("$.measurements[0].value"))
@@ -132,19 +125,15 @@ class OutlierReportTest {
 
     @Test
     void newFiguresComeWithAShortAnswer() {
-        await().atMost(LIMIT)
-                .untilAsserted(
-                        () -> {
-                            String version = get("gossip").read("$.version");
-                            balancer.start(new GossipServiceInstance(instance(1)), now)
-                                    .end(Outcome.SUCCESS, now + MILLI);
+        await().atMost(LIMIT).untilAsserted(() -> {
+            String version = get("gossip").read("$.version");
+            balancer.start(new GossipServiceInstance(instance(1)), now).end(Outcome.SUCCESS, now + MILLI);
 
-                            DocumentContext report = get("gossip?version=" + version);
-                            assertThat(report.<String>read("$.version")).isEqualTo(version);
-                            String shares = "$.calls[?(@.service == '" + service + "')].share";
-                            assertThat(report.<List<Double>>read(shares))
-                                    .containsExactlyInAnyOrder(1.0, 0.0, 0.0);
-                        });
+            DocumentContext report = get("gossip?version=" + version);
+            assertThat(report.<String>read("$.version")).isEqualTo(version);
+            String shares = "$.calls[?(@.service == '" + service + "')].share";
+            assertThat(report.<List<Double>>read(shares)).containsExactlyInAnyOrder(1.0, 0.0, 0.0);
+        });
     }
 
     @Test
@@ -153,10 +142,7 @@ class OutlierReportTest {
         assertThat(logLines(output)).isEmpty();
 
         call(200, this::fail);
-        assertThat(logLines(output))
-                .singleElement()
-                .asString()
-                .contains("is an outlier", "0 of 40");
+        assertThat(logLines(output)).singleElement().asString().contains("is an outlier", "0 of 40");
         assertThat(node.discovery().diagnostics().history())
                 .filteredOn(it -> it.kind() == HistoryEntry.Kind.OUTLIER)
                 .filteredOn(it -> it.member().id().equals(provider.self()))
@@ -184,9 +170,7 @@ class OutlierReportTest {
         assertThat(logLines(output))
                 .last()
                 .asString()
-                .contains(
-                        "is no longer an outlier",
-                        "still failed, but no other instance does better");
+                .contains("is no longer an outlier", "still failed, but no other instance does better");
     }
 
     @Test
@@ -194,8 +178,7 @@ class OutlierReportTest {
         call(200, call -> call.end(Outcome.TIMEOUT, now + 2000 * MILLI));
 
         assertThat(why())
-                .matches(
-                        "(\\d+) of its last \\1 calls took longer than 160 ms or timed out; on the others, 0 of 40");
+                .matches("(\\d+) of its last \\1 calls took longer than 160 ms or timed out; on the others, 0 of 40");
         assertThat(get("gossip/services/" + service).<List<String>>read("$.calls[*].state"))
                 .containsExactly("NORMAL", "NORMAL", "SLOW");
     }
@@ -217,10 +200,9 @@ class OutlierReportTest {
         call(10, call -> call.end(Outcome.SUCCESS, now + 40 * MILLI));
         call(3, this::fail);
 
-        assertThat(
-                        get("gossip/services/" + service)
-                                .<List<Integer>>read("$.calls[*].errors")
-                                .get(2))
+        assertThat(get("gossip/services/" + service)
+                        .<List<Integer>>read("$.calls[*].errors")
+                        .get(2))
                 .isPositive();
         assertThat(why()).isNull();
     }
@@ -249,8 +231,7 @@ class OutlierReportTest {
     }
 
     private @Nullable String why() {
-        List<String> reasons =
-                get("gossip/services/" + service).read("$.calls[?(@.id == 'id-3')].why");
+        List<String> reasons = get("gossip/services/" + service).read("$.calls[?(@.id == 'id-3')].why");
         return reasons.isEmpty() ? null : reasons.get(0);
     }
 
@@ -277,12 +258,11 @@ class OutlierReportTest {
     }
 
     private DocumentContext get(String endpoint) {
-        return JsonPath.parse(
-                RestClient.create("http://127.0.0.1:" + Applications.port(shop))
-                        .get()
-                        .uri("/actuator/" + endpoint)
-                        .header("Accept", "application/json")
-                        .retrieve()
-                        .body(String.class));
+        return JsonPath.parse(RestClient.create("http://127.0.0.1:" + Applications.port(shop))
+                .get()
+                .uri("/actuator/" + endpoint)
+                .header("Accept", "application/json")
+                .retrieve()
+                .body(String.class));
     }
 }

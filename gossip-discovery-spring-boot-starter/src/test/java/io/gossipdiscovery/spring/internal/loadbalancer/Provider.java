@@ -1,12 +1,10 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import com.sun.net.httpserver.HttpServer;
-
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.Lifecycles;
 import io.gossipdiscovery.spring.Settings;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -32,37 +30,30 @@ final class Provider implements AutoCloseable {
 
     Provider(String service, String id, String cluster, String seeds) {
         try {
-            server =
-                    HttpServer.create(
-                            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        server.createContext(
-                "/",
-                exchange -> {
-                    if (redirects) {
-                        redirected.incrementAndGet();
-                        exchange.getResponseHeaders().add("Location", "http://127.0.0.1:1/");
-                        exchange.sendResponseHeaders(302, -1);
-                        exchange.close();
-                        return;
-                    }
-                    int status = exchange.getRequestURI().getPath().endsWith("/error") ? 503 : 200;
-                    byte[] answer = id.getBytes(StandardCharsets.UTF_8);
-                    exchange.sendResponseHeaders(status, answer.length);
-                    exchange.getResponseBody().write(answer);
-                    exchange.close();
-                });
+        server.createContext("/", exchange -> {
+            if (redirects) {
+                redirected.incrementAndGet();
+                exchange.getResponseHeaders().add("Location", "http://127.0.0.1:1/");
+                exchange.sendResponseHeaders(302, -1);
+                exchange.close();
+                return;
+            }
+            int status = exchange.getRequestURI().getPath().endsWith("/error") ? 503 : 200;
+            byte[] answer = id.getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(status, answer.length);
+            exchange.getResponseBody().write(answer);
+            exchange.close();
+        });
         server.setExecutor(threads);
         server.start();
-        instance =
-                Instance.of(service, id, "127.0.0.1", server.getAddress().getPort())
-                        .withMetadata(Map.of("API_VERSION", "1.0"));
-        node =
-                Lifecycles.of(
-                        Settings.config("bind.port=0", "seeds=" + seeds, "cluster=" + cluster),
-                        Duration.ofSeconds(1));
+        instance = Instance.of(service, id, "127.0.0.1", server.getAddress().getPort())
+                .withMetadata(Map.of("API_VERSION", "1.0"));
+        node = Lifecycles.of(
+                Settings.config("bind.port=0", "seeds=" + seeds, "cluster=" + cluster), Duration.ofSeconds(1));
         node.start();
         node.discovery().register(instance);
     }

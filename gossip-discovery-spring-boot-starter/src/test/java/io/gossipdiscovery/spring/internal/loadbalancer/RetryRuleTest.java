@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import static io.gossipdiscovery.spring.internal.loadbalancer.RetryRouting.CHOOSE_AGAIN;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -11,14 +10,6 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
-
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.springframework.cloud.client.DefaultServiceInstance;
-import org.springframework.cloud.client.ServiceInstance;
-
-import reactor.netty.channel.AbortedException;
-
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -28,6 +19,11 @@ import java.nio.channels.ClosedByInterruptException;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.springframework.cloud.client.DefaultServiceInstance;
+import org.springframework.cloud.client.ServiceInstance;
+import reactor.netty.channel.AbortedException;
 
 /** Which failures allow a {@link Retry}, and where it may go. */
 class RetryRuleTest {
@@ -40,20 +36,16 @@ class RetryRuleTest {
 
     @BeforeAll
     static void listInstances() {
-        GossipConfig config =
-                GossipConfig.builder()
-                        .cluster("test-" + UUID.randomUUID())
-                        .bind("127.0.0.1", 0)
-                        .build();
+        GossipConfig config = GossipConfig.builder()
+                .cluster("test-" + UUID.randomUUID())
+                .bind("127.0.0.1", 0)
+                .build();
         try (GossipDiscovery node = GossipDiscovery.start(config)) {
             for (ServiceInstance it : List.of(HEALTHY, SUSPECT, OTHER_SUSPECT)) {
                 node.externalInstances()
                         .register(
-                                Instance.of(
-                                        "orders", it.getInstanceId(), it.getHost(), it.getPort()),
-                                it == HEALTHY
-                                        ? ExternalState.ELSEWHERE
-                                        : ExternalState.UNREACHABLE);
+                                Instance.of("orders", it.getInstanceId(), it.getHost(), it.getPort()),
+                                it == HEALTHY ? ExternalState.ELSEWHERE : ExternalState.UNREACHABLE);
             }
             entries = await().until(() -> node.catalog().all("orders"), it -> it.size() == 3);
         }
@@ -95,39 +87,28 @@ class RetryRuleTest {
     void aPooledConnectionThatHasJustClosedCountsAsBroken() {
         String pool = "reactor.netty.resources.DefaultPooledConnectionProvider$DisposableAcquire";
         Exception ofReactor = new IOException("Error while acquiring");
-        ofReactor.setStackTrace(
-                new StackTraceElement[] {new StackTraceElement(pool, "run", null, 0)});
+        ofReactor.setStackTrace(new StackTraceElement[] {new StackTraceElement(pool, "run", null, 0)});
 
         assertThat(after(ofReactor, HEALTHY).wasConnected()).isTrue();
-        assertThat(after(new AsynchronousCloseException(), HEALTHY).wasConnected()).isTrue();
+        assertThat(after(new AsynchronousCloseException(), HEALTHY).wasConnected())
+                .isTrue();
     }
 
     @Test
     void aGatewayCallsTheSameInstanceAgainAfterABrokenConnectionButNotAfterATimeout() {
-        assertThat(
-                        Retry.after(
-                                        new EOFException(),
-                                        HEALTHY,
-                                        true,
-                                        entries,
-                                        entries,
-                                        CHOOSE_AGAIN)
-                                .accepts(HEALTHY))
+        assertThat(Retry.after(new EOFException(), HEALTHY, true, entries, entries, CHOOSE_AGAIN)
+                        .accepts(HEALTHY))
                 .isTrue();
-        assertThat(
-                        Retry.after(TIMEOUT, SUSPECT, true, entries, entries, CHOOSE_AGAIN)
-                                .accepts(SUSPECT))
+        assertThat(Retry.after(TIMEOUT, SUSPECT, true, entries, entries, CHOOSE_AGAIN)
+                        .accepts(SUSPECT))
                 .isFalse();
     }
 
     @Test
     void theFirstListLosesInstancesThatHaveLeftAndGainsNone() {
-        var first =
-                new RetryRouting.FirstList(
-                        List.of(HEALTHY, SUSPECT, UNLISTED), List.of(HEALTHY, SUSPECT));
+        var first = new RetryRouting.FirstList(List.of(HEALTHY, SUSPECT, UNLISTED), List.of(HEALTHY, SUSPECT));
 
-        assertThat(first.remaining(List.of(HEALTHY, OTHER_SUSPECT)))
-                .containsExactly(HEALTHY, UNLISTED);
+        assertThat(first.remaining(List.of(HEALTHY, OTHER_SUSPECT))).containsExactly(HEALTHY, UNLISTED);
     }
 
     @Test
@@ -147,22 +128,21 @@ class RetryRuleTest {
     @Test
     void aFailureOfAnInterceptorIsNotRetried() {
         assertThat(after(new IOException("status 500"), SUSPECT)).isNull();
-        assertThat(after(new IllegalStateException("no token", TIMEOUT), SUSPECT)).isNull();
+        assertThat(after(new IllegalStateException("no token", TIMEOUT), SUSPECT))
+                .isNull();
     }
 
     @Test
     void anAbandonedRetryLeavesTheFirstFailure() {
         ClientRetry client = new ClientRetry(service -> true);
         client.allow(TIMEOUT, after(TIMEOUT, SUSPECT));
-        ClientRetry.Attempt<String, Exception> first =
-                () -> {
-                    throw TIMEOUT;
-                };
-        ClientRetry.Attempt<String, Exception> second =
-                () -> {
-                    ClientRetry.checkChoice(OTHER_SUSPECT);
-                    return "answer";
-                };
+        ClientRetry.Attempt<String, Exception> first = () -> {
+            throw TIMEOUT;
+        };
+        ClientRetry.Attempt<String, Exception> second = () -> {
+            ClientRetry.checkChoice(OTHER_SUSPECT);
+            return "answer";
+        };
 
         assertThatThrownBy(() -> client.send(true, first, second)).isSameAs(TIMEOUT);
     }

@@ -2,12 +2,11 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.function.Predicate;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClientsProperties;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties;
-
-import java.util.function.Predicate;
 
 class RetrySwitchTest {
     @ParameterizedTest
@@ -19,11 +18,7 @@ class RetrySwitchTest {
         "false,true,true,false,false"
     })
     void springsSettingsAreTheDefault(
-            Boolean own,
-            boolean global,
-            boolean ofOrders,
-            boolean retriesOrders,
-            boolean retriesStock) {
+            Boolean own, boolean global, boolean ofOrders, boolean retriesOrders, boolean retriesStock) {
         LoadBalancerProperties orders = new LoadBalancerProperties();
         orders.getRetry().setEnabled(ofOrders);
         LoadBalancerClientsProperties spring = new LoadBalancerClientsProperties();

@@ -6,23 +6,17 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.Target;
-
+import java.lang.ref.WeakReference;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.Request;
 
-import java.lang.ref.WeakReference;
-import java.time.Duration;
-
 class RunningCallsTest {
     private final Balancer<ServiceInstance> balancer =
-            new Balancer<>(
-                    it -> new Target(it.getHost(), it.getPort()),
-                    () -> 0,
-                    Balancer.DEFAULT_EJECTION_TIME,
-                    true);
+            new Balancer<>(it -> new Target(it.getHost(), it.getPort()), () -> 0, Balancer.DEFAULT_EJECTION_TIME, true);
     private final RunningCalls<Call<ServiceInstance>> calls = new RunningCalls<>();
 
     @Test
@@ -41,12 +35,10 @@ class RunningCallsTest {
     void aRequestThatNeverEndsIsNotKept() {
         WeakReference<Request<?>> forgotten = startAndForget();
 
-        await().atMost(Duration.ofSeconds(30))
-                .until(
-                        () -> {
-                            System.gc();
-                            return forgotten.refersTo(null);
-                        });
+        await().atMost(Duration.ofSeconds(30)).until(() -> {
+            System.gc();
+            return forgotten.refersTo(null);
+        });
     }
 
     private WeakReference<Request<?>> startAndForget() {
@@ -57,8 +49,7 @@ class RunningCallsTest {
 
     private Call<ServiceInstance> start(Request<?> request) {
         Call<ServiceInstance> call =
-                balancer.start(
-                        new DefaultServiceInstance("id", "stock", "127.0.0.1", 8080, false), 0);
+                balancer.start(new DefaultServiceInstance("id", "stock", "127.0.0.1", 8080, false), 0);
         calls.put(request, call);
         return call;
     }

@@ -2,17 +2,15 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class SupplierCacheTest {
 
     private List<String> offer = List.of("a");
     private long now;
-    private final SupplierCache cache =
-            new SupplierCache(() -> offer, Object::new, Duration.ofNanos(1000), () -> now);
+    private final SupplierCache cache = new SupplierCache(() -> offer, Object::new, Duration.ofNanos(1000), () -> now);
 
     @Test
     void aResultIsKeptForALimitedTime() {

@@ -10,7 +10,9 @@ import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-
+import java.net.URI;
+import java.util.HashSet;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,10 +24,6 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
-
-import java.net.URI;
-import java.util.HashSet;
-import java.util.Set;
 
 /** An application with {@code gossip.discovery.enabled=false}. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -44,13 +42,10 @@ class SwitchedOffTest {
 
     @Test
     void eachClientCallsTheFallbackAndNoNodeRuns(CapturedOutput output) {
-        ConfigurableApplicationContext caller =
-                start("http://127.0.0.1:" + platform.instance.port());
+        ConfigurableApplicationContext caller = start("http://127.0.0.1:" + platform.instance.port());
 
         for (Caller kind : Caller.values()) {
-            assertThat(kind.in(caller).apply("http://orders/"))
-                    .as("%s", kind)
-                    .isEqualTo("platform");
+            assertThat(kind.in(caller).apply("http://orders/")).as("%s", kind).isEqualTo("platform");
         }
         assertThat(caller.getBeanNamesForType(NodeLifecycle.class)).isEmpty();
         assertThat(output).containsOnlyOnce("Gossip is switched off");
@@ -68,18 +63,17 @@ class SwitchedOffTest {
         String group = "management.endpoint.health.group.readiness.include=readinessState,gossip";
         String probes = "management.endpoint.health.probes.enabled=true";
         var on = applications.start("orders", group, probes);
-        var off =
-                applications.start(
-                        "orders",
-                        group,
-                        probes,
-                        "gossip.discovery.enabled=false",
-                        "gossip.discovery.load-balancer.fallback=http://{service}",
-                        "spring.cloud.service-registry.auto-registration.fail-fast=true",
-                        "gossip.discovery.advertise.address=0.0.0.0",
-                        "gossip.discovery.registration.host=${MISSING}",
-                        "gossip.discovery.bind.port=${MISSING}",
-                        "gossip.discovery.security.key-file=missing.key");
+        var off = applications.start(
+                "orders",
+                group,
+                probes,
+                "gossip.discovery.enabled=false",
+                "gossip.discovery.load-balancer.fallback=http://{service}",
+                "spring.cloud.service-registry.auto-registration.fail-fast=true",
+                "gossip.discovery.advertise.address=0.0.0.0",
+                "gossip.discovery.registration.host=${MISSING}",
+                "gossip.discovery.bind.port=${MISSING}",
+                "gossip.discovery.security.key-file=missing.key");
 
         Set<Class<?>> injectable = new HashSet<>();
         for (String name : on.getBeanDefinitionNames()) {
@@ -90,14 +84,13 @@ class SwitchedOffTest {
             }
         }
         injectable.removeIf(
-                it ->
-                        !it.getName()
-                                .matches(
-                                        "io.gossipdiscovery.spring.(discovery|events|node|registration)\\..*|.*\\.(Registration|ServiceRegistry)"));
+                it -> !it.getName()
+                        .matches(
+                                "io.gossipdiscovery.spring.(discovery|events|node|registration)\\..*|.*\\.(Registration|ServiceRegistry)"));
         assertThat(injectable)
                 .hasSizeGreaterThanOrEqualTo(6)
-                .allSatisfy(
-                        it -> assertThat(off.getBeanNamesForType(it)).as("%s", it).isNotEmpty());
+                .allSatisfy(it ->
+                        assertThat(off.getBeanNamesForType(it)).as("%s", it).isNotEmpty());
         assertThat(off.getBeanNamesForType(Lanes.class)).isEmpty();
         assertThat(off.getBean(GossipNode.class).running()).isEmpty();
         GossipDiscovery alone = off.getBean(GossipNode.class).discovery();
@@ -118,8 +111,7 @@ class SwitchedOffTest {
     void withoutAFallbackTheStarterAddsNoClient(CapturedOutput output) {
         ConfigurableApplicationContext caller = start("");
 
-        assertThat(caller.getBeanNamesForType(DiscoveryClient.class))
-                .noneMatch(it -> it.startsWith("gossip"));
+        assertThat(caller.getBeanNamesForType(DiscoveryClient.class)).noneMatch(it -> it.startsWith("gossip"));
         assertThat(caller.getBean(LoadBalancerClient.class).choose("orders")).isNull();
         assertThat(output).doesNotContain("Gossip is switched off");
     }

@@ -13,19 +13,6 @@ import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -37,6 +24,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 
 /** The load balancer and the endpoint agree on the instances that get calls. */
 @Tag("slow")
@@ -60,23 +58,21 @@ class WhoGetsCallsTest {
     @BeforeAll
     static void start() {
         Class<?>[] sources = {Clients.class, NoCanaries.class};
-        caller =
-                APPLICATIONS.start(
-                        "caller",
-                        sources,
-                        NO_RETRY,
-                        "gossip.discovery.load-balancer.retry=false",
-                        "gossip.discovery.load-balancer.ejection-time=10m",
-                        "management.endpoints.web.exposure.include=gossip");
-        withoutEjection =
-                APPLICATIONS.start(
-                        "caller",
-                        sources,
-                        NO_RETRY,
-                        "gossip.discovery.load-balancer.retry=true",
-                        "gossip.discovery.load-balancer.ejection-time=0",
-                        "gossip.discovery.zone=a",
-                        "spring.cloud.loadbalancer.configurations=zone-preference");
+        caller = APPLICATIONS.start(
+                "caller",
+                sources,
+                NO_RETRY,
+                "gossip.discovery.load-balancer.retry=false",
+                "gossip.discovery.load-balancer.ejection-time=10m",
+                "management.endpoints.web.exposure.include=gossip");
+        withoutEjection = APPLICATIONS.start(
+                "caller",
+                sources,
+                NO_RETRY,
+                "gossip.discovery.load-balancer.retry=true",
+                "gossip.discovery.load-balancer.ejection-time=0",
+                "gossip.discovery.zone=a",
+                "spring.cloud.loadbalancer.configurations=zone-preference");
     }
 
     @AfterAll
@@ -132,9 +128,8 @@ class WhoGetsCallsTest {
         for (int i = 0; i < 4; i++) {
             answered(caller, Caller.REST_CLIENT); // ejects it
             process.close();
-            process =
-                    startProcess(
-                            config.bind("127.0.0.1", process.self().address().port()), restarted);
+            process = startProcess(
+                    config.bind("127.0.0.1", process.self().address().port()), restarted);
         }
 
         assertThat(chosen()).containsExactly("restarted", "steady");
@@ -149,9 +144,7 @@ class WhoGetsCallsTest {
         await().atMost(LIMIT).until(() -> ejections() == 3);
 
         for (Provider provider : failing) {
-            started.add(
-                    new ServerSocket(
-                            provider.instance.port(), 50, InetAddress.getLoopbackAddress()));
+            started.add(new ServerSocket(provider.instance.port(), 50, InetAddress.getLoopbackAddress()));
         }
 
         await().atMost(LIMIT).until(() -> chosen().size() == 4);
@@ -202,12 +195,10 @@ class WhoGetsCallsTest {
             NodeLifecycle node = context.getBean(NodeLifecycle.class);
             await().atMost(LIMIT)
                     .pollInterval(Duration.ofMillis(10))
-                    .until(
-                            () ->
-                                    node.catalog().all(service).stream()
-                                            .filter(entry -> entry.node().equals(owner.self()))
-                                            .map(CatalogEntry::instance)
-                                            .anyMatch(instance::equals));
+                    .until(() -> node.catalog().all(service).stream()
+                            .filter(entry -> entry.node().equals(owner.self()))
+                            .map(CatalogEntry::instance)
+                            .anyMatch(instance::equals));
         }
     }
 
@@ -233,12 +224,7 @@ class WhoGetsCallsTest {
     }
 
     private List<String> shownAsCalled() {
-        return caller
-                .getBean(GossipEndpoint.class)
-                .report(null, null, null)
-                .services()
-                .get(service)
-                .stream()
+        return caller.getBean(GossipEndpoint.class).report(null, null, null).services().get(service).stream()
                 .filter(it -> it.callable())
                 .map(it -> it.id())
                 .toList();

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Tries;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Instant;
+import org.junit.jupiter.api.Test;
 
 class MissingServiceTrackerTest {
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");

@@ -7,22 +7,19 @@ import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.discovery.SingleNode;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 class PrometheusTargetsTest {
 
     @Test
     void anExternalInstanceIsATargetOnlyIfItHasAnActuator() {
         try (SingleNode single = new SingleNode()) {
-            Instance old =
-                    Instance.of("old", "old-1", "127.0.0.1", 8081)
-                            .withMetadata(Map.of("management.port", "8081"))
-                            .withStatus(InstanceStatus.DOWN);
+            Instance old = Instance.of("old", "old-1", "127.0.0.1", 8081)
+                    .withMetadata(Map.of("management.port", "8081"))
+                    .withStatus(InstanceStatus.DOWN);
             single.node
                     .discovery()
                     .externalInstances()
@@ -31,12 +28,8 @@ class PrometheusTargetsTest {
             single.node.discovery().register(Instance.of("stock", "stock-1", "127.0.0.1", 8080));
             single.await("stock", entries -> !entries.isEmpty());
 
-            assertThat(
-                            PrometheusTargets.of(
-                                    single.node
-                                            .discovery()
-                                            .diagnostics()
-                                            .monitoredInstances(Instant.now())))
+            assertThat(PrometheusTargets.of(
+                            single.node.discovery().diagnostics().monitoredInstances(Instant.now())))
                     .extracting(it -> it.get("targets"))
                     .containsExactly(List.of("127.0.0.1:8080"), List.of("127.0.0.1:8081"));
         }

@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.internal.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.spring.Settings;
-
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -25,8 +24,7 @@ class LoopbackWarningTest {
     @BeforeEach
     void enableWarnings() {
         // Other tests may have changed the log level.
-        LoggingSystem.get(getClass().getClassLoader())
-                .setLogLevel(LoopbackWarning.class.getName(), LogLevel.WARN);
+        LoggingSystem.get(getClass().getClassLoader()).setLogLevel(LoopbackWarning.class.getName(), LogLevel.WARN);
     }
 
     @Test

@@ -8,7 +8,6 @@ import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
 import static io.gossipdiscovery.internal.config.Setting.SYNC_INTERVAL;
 import static io.gossipdiscovery.internal.config.Setting.SYNC_QUIET;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,14 +19,6 @@ import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.spring.Settings;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
-
-import org.assertj.core.api.ThrowableAssertAlternative;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -37,6 +28,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.assertj.core.api.ThrowableAssertAlternative;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigMappingTest {
     private static final String KEY = EncryptionKey.generate();
@@ -46,10 +43,7 @@ class ConfigMappingTest {
         NodeConfig config = map();
 
         assertThat(config.bind()).isEqualTo(NodeConfig.lan().bind().withPorts(7946, 7955));
-        assertThat(config.seeds())
-                .hasSize(10)
-                .startsWith("127.0.0.1:7946")
-                .endsWith("127.0.0.1:7955");
+        assertThat(config.seeds()).hasSize(10).startsWith("127.0.0.1:7946").endsWith("127.0.0.1:7955");
         assertThat(config.cluster()).isEqualTo("default");
         assertThat(config.tuning()).isEqualTo(NodeConfig.local().tuning());
     }
@@ -91,12 +85,13 @@ class ConfigMappingTest {
 
     @Test
     void seedsCanBeNamesRecordsAndFiles() {
-        assertThat(map("seeds=srv:_gossip._udp.example.internal,file:/etc/gossip/seeds").seeds())
+        assertThat(map("seeds=srv:_gossip._udp.example.internal,file:/etc/gossip/seeds")
+                        .seeds())
                 .containsExactly("srv:_gossip._udp.example.internal", "file:/etc/gossip/seeds");
         assertThat(map("seeds=dns:shop-gossip").seeds()).containsExactly("shop-gossip:7946");
-        assertThat(map("seeds=dns:shop-gossip", "bind.port=9000").seeds())
-                .containsExactly("shop-gossip:9000");
-        assertThat(map("seeds=dns:shop-gossip", "bind.port=9000", "advertise.port=17").seeds())
+        assertThat(map("seeds=dns:shop-gossip", "bind.port=9000").seeds()).containsExactly("shop-gossip:9000");
+        assertThat(map("seeds=dns:shop-gossip", "bind.port=9000", "advertise.port=17")
+                        .seeds())
                 .containsExactly("shop-gossip:17");
         refuses("gossip.discovery.seeds[0]", "seeds=dns:shop-gossip", "bind.port=0")
                 .withMessageContaining("names no port");
@@ -138,34 +133,32 @@ class ConfigMappingTest {
 
     @Test
     void theNodeCanListenOnAllInterfaces() {
-        assertThat(
-                        map(
-                                        "bind.address=0.0.0.0",
-                                        "security.mode=none",
-                                        "advertise.address=10.0.0.7",
-                                        "advertise.port=17946")
-                                .bind())
-                .isEqualTo(
-                        NodeConfig.lan()
-                                .bind()
-                                .withAddress("0.0.0.0")
-                                .withPorts(7946, 7955)
-                                .withAdvertisedAddress("10.0.0.7")
-                                .withAdvertisedPort(17946));
+        assertThat(map(
+                                "bind.address=0.0.0.0",
+                                "security.mode=none",
+                                "advertise.address=10.0.0.7",
+                                "advertise.port=17946")
+                        .bind())
+                .isEqualTo(NodeConfig.lan()
+                        .bind()
+                        .withAddress("0.0.0.0")
+                        .withPorts(7946, 7955)
+                        .withAdvertisedAddress("10.0.0.7")
+                        .withAdvertisedPort(17946));
     }
 
     @Test
     void presetsCanBeChosen() {
         assertThatThrownBy(() -> map("preset=wan")).hasMessageContaining("gossip.discovery.preset");
         assertThat(map("preset=lan").tuning()).isEqualTo(NodeConfig.lan().tuning());
-        assertThat(map("bind.address=10.0.0.7", "security.mode=none", "preset=local").tuning())
+        assertThat(map("bind.address=10.0.0.7", "security.mode=none", "preset=local")
+                        .tuning())
                 .isEqualTo(NodeConfig.local().tuning());
     }
 
     @Test
     void regionAndZoneBecomeLabels() {
-        assertThat(map("region=north", "zone=n1").labels())
-                .isEqualTo(Map.of("region", "north", "zone", "n1"));
+        assertThat(map("region=north", "zone=n1").labels()).isEqualTo(Map.of("region", "north", "zone", "n1"));
     }
 
     @Test
@@ -180,7 +173,8 @@ class ConfigMappingTest {
         assertThatExceptionOfType(InvalidGossipPropertyException.class)
                 .isThrownBy(() -> map("lane=pr-42", "lane-services=orders stock"))
                 .withMessageContaining("not a list of service names");
-        assertThat(map("lane=pr-42", "bind.address=10.0.0.7", "security.key=" + KEY).labels())
+        assertThat(map("lane=pr-42", "bind.address=10.0.0.7", "security.key=" + KEY)
+                        .labels())
                 .hasSize(1);
         for (String name : List.of("PR-42", "feature/x", "-a", "a.b", "a".repeat(64))) {
             assertThatExceptionOfType(InvalidGossipPropertyException.class)
@@ -194,14 +188,13 @@ class ConfigMappingTest {
 
     @Test
     void configuredTimingsReplaceThoseOfThePreset() {
-        NodeConfig config =
-                map(
-                        "probe.interval=2s",
-                        "probe.lifelines=2",
-                        "suspicion.minimum=3s",
-                        "dissemination.fan-out=5",
-                        "suspicion.flap-limit=5",
-                        "sync.interval=2s");
+        NodeConfig config = map(
+                "probe.interval=2s",
+                "probe.lifelines=2",
+                "suspicion.minimum=3s",
+                "dissemination.fan-out=5",
+                "suspicion.flap-limit=5",
+                "sync.interval=2s");
 
         NodeConfig preset = NodeConfig.local();
         assertThat(config.get(PROBE_INTERVAL)).isEqualTo(Duration.ofSeconds(2));
@@ -288,8 +281,7 @@ class ConfigMappingTest {
     @Test
     void anAddressBeyondLoopbackWithoutAKeyIsRefusedWithEachFix() {
         InvalidGossipPropertyException refusal =
-                catchThrowableOfType(
-                        InvalidGossipPropertyException.class, () -> map("bind.address=10.0.0.7"));
+                catchThrowableOfType(InvalidGossipPropertyException.class, () -> map("bind.address=10.0.0.7"));
 
         assertThat(refusal.fix())
                 .contains(
@@ -325,11 +317,7 @@ class ConfigMappingTest {
         try (var loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, before)) {
             Thread.currentThread().setContextClassLoader(loader);
             for (String location :
-                    List.of(
-                            "file:" + file,
-                            file.toUri().toString(),
-                            "classpath:key",
-                            "classpath:/key")) {
+                    List.of("file:" + file, file.toUri().toString(), "classpath:key", "classpath:/key")) {
                 String path = map("security.key-file=" + location).security().keyFile();
                 assertThat(Path.of(path)).as(location).hasContent(KEY);
             }
@@ -344,10 +332,10 @@ class ConfigMappingTest {
 
     private static ThrowableAssertAlternative<InvalidGossipPropertyException> refuses(
             String property, String... settings) {
-        ThrowableAssertAlternative<InvalidGossipPropertyException> refusal =
-                assertThatExceptionOfType(InvalidGossipPropertyException.class)
-                        .isThrownBy(() -> map(settings))
-                        .withMessageStartingWith(property + " ");
+        ThrowableAssertAlternative<InvalidGossipPropertyException> refusal = assertThatExceptionOfType(
+                        InvalidGossipPropertyException.class)
+                .isThrownBy(() -> map(settings))
+                .withMessageStartingWith(property + " ");
         refusal.extracting(e -> e.fix(), type(String.class)).isNotNull();
         return refusal;
     }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.spring.internal.node;
 
 import static io.gossipdiscovery.internal.transport.seeds.DefaultSeeds.FIRST_PORT;
 import static io.gossipdiscovery.internal.transport.seeds.DefaultSeeds.LAST_PORT;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -10,16 +9,6 @@ import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.spring.Lifecycles;
 import io.gossipdiscovery.spring.NeedsSeveralAddresses;
 import io.gossipdiscovery.spring.Settings;
-
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.logging.LogLevel;
-import org.springframework.boot.logging.LoggingSystem;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -28,6 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** There are more applications on one machine than default ports. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -51,8 +48,7 @@ class DefaultPortsTest {
     @Test
     void ifAllDefaultPortsAreInUseTheNodeTakesAnotherOne(CapturedOutput output) throws IOException {
         // Other tests may have changed the log level.
-        LoggingSystem.get(getClass().getClassLoader())
-                .setLogLevel(NodeLifecycle.class.getName(), LogLevel.INFO);
+        LoggingSystem.get(getClass().getClassLoader()).setLogLevel(NodeLifecycle.class.getName(), LogLevel.INFO);
         NodeLifecycle first = start();
         for (int port = FIRST_PORT + 1; port <= LAST_PORT; port++) {
             others.add(new ServerSocket(port, 1, InetAddress.getByName(own)));
@@ -87,9 +83,7 @@ class DefaultPortsTest {
     private NodeLifecycle start(String... more) {
         List<String> settings = new ArrayList<>(List.of("bind.address=" + own, cluster));
         settings.addAll(List.of(more));
-        NodeLifecycle node =
-                Lifecycles.of(
-                        Settings.config(settings.toArray(new String[0])), Duration.ofSeconds(1));
+        NodeLifecycle node = Lifecycles.of(Settings.config(settings.toArray(new String[0])), Duration.ofSeconds(1));
         nodes.add(node);
         node.start();
         return node;

@@ -12,7 +12,12 @@ import io.gossipdiscovery.spring.Lifecycles;
 import io.gossipdiscovery.spring.Settings;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
-
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -25,16 +30,8 @@ import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.ServiceInstance;
-
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
-
-import java.time.Duration;
-import java.util.List;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** Lookups of a node whose seed does not answer yet. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -43,8 +40,7 @@ class InitialViewWaiterTest {
     private static final Duration LONG_TIMEOUT = Duration.ofMinutes(10);
     private static final List<Address> SILENT_SEED = List.of(Address.parse("127.0.0.1:1"));
 
-    private final NodeConfig config =
-            Settings.config("bind.port=0", "seeds=", "cluster=test-" + UUID.randomUUID());
+    private final NodeConfig config = Settings.config("bind.port=0", "seeds=", "cluster=test-" + UUID.randomUUID());
     private final AtomicReference<List<Address>> seeds = new AtomicReference<>(SILENT_SEED);
     private final LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
     private NodeLifecycle node;
@@ -66,25 +62,19 @@ class InitialViewWaiterTest {
     @Tag("boot3")
     void lookUpsWaitForASeedThatAnswersLateWithinTheJoinTimeout(CapturedOutput output) {
         GossipDiscoveryClient client = client(LONG_TIMEOUT);
-        FutureTask<List<ServiceInstance>> blocking =
-                new FutureTask<>(() -> client.getInstances("stock"));
+        FutureTask<List<ServiceInstance>> blocking = new FutureTask<>(() -> client.getInstances("stock"));
         new Thread(blocking).start();
-        CompletableFuture<List<ServiceInstance>> reactive =
-                new GossipReactiveDiscoveryClient(client)
-                        .getInstances("stock")
-                        .collectList()
-                        .subscribeOn(Schedulers.single())
-                        .toFuture();
+        CompletableFuture<List<ServiceInstance>> reactive = new GossipReactiveDiscoveryClient(client)
+                .getInstances("stock")
+                .collectList()
+                .subscribeOn(Schedulers.single())
+                .toFuture();
         await().atMost(LIMIT)
-                .until(
-                        () ->
-                                node.isRunning()
-                                        && !node.discovery()
-                                                .diagnostics()
-                                                .joinStatus()
-                                                .isJoining());
+                .until(() -> node.isRunning()
+                        && !node.discovery().diagnostics().joinStatus().isJoining());
 
-        assertThat(Mono.just("free").publishOn(Schedulers.single()).block(LIMIT)).isEqualTo("free");
+        assertThat(Mono.just("free").publishOn(Schedulers.single()).block(LIMIT))
+                .isEqualTo("free");
         assertThat(blocking).isNotDone();
         assertThat(reactive).isNotDone();
 
@@ -115,10 +105,9 @@ class InitialViewWaiterTest {
         GossipDiscoveryClient client = client(LONG_TIMEOUT);
         node.start();
 
-        assertThat(
-                        Mono.fromSupplier(() -> client.getInstances("stock"))
-                                .subscribeOn(Schedulers.parallel())
-                                .block(LIMIT))
+        assertThat(Mono.fromSupplier(() -> client.getInstances("stock"))
+                        .subscribeOn(Schedulers.parallel())
+                        .block(LIMIT))
                 .isEmpty();
 
         assertThat(node.isCatalogReady("stock")).isFalse();
@@ -129,7 +118,8 @@ class InitialViewWaiterTest {
     void aNodeWithoutSeedsKnowsThatItIsAlone(CapturedOutput output) {
         seeds.set(List.of());
         GossipDiscoveryClient client = client(Duration.ZERO);
-        await().atMost(LIMIT).until(() -> node.discovery().diagnostics().joinStatus().hasView());
+        await().atMost(LIMIT)
+                .until(() -> node.discovery().diagnostics().joinStatus().hasView());
 
         assertThat(node.isCatalogReady("stock")).isTrue();
         assertThat(client.getInstances("stock")).isEmpty();
@@ -143,8 +133,7 @@ class InitialViewWaiterTest {
         client(Duration.ZERO);
         seeds.set(List.of(node.discovery().self().address()));
 
-        await().atMost(LIMIT)
-                .until(() -> output.getAll().contains("of cluster '" + config.cluster()));
+        await().atMost(LIMIT).until(() -> output.getAll().contains("of cluster '" + config.cluster()));
 
         assertThat(output).containsPattern("INFO.*This node is the first of cluster");
     }
@@ -165,12 +154,11 @@ class InitialViewWaiterTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void theSecondNodeOnAMachineFindsTheFirstIfItHasTheSameCluster(
-            boolean isSame, CapturedOutput output) {
+    void theSecondNodeOnAMachineFindsTheFirstIfItHasTheSameCluster(boolean isSame, CapturedOutput output) {
         try (GossipDiscovery first = RunningNode.start(isSame ? config : config.cluster("other"))) {
             first.register(Instance.of("stock", "stock-1", "127.0.0.1", 8080));
-            List<String> local =
-                    List.of(SILENT_SEED.get(0).toString(), first.self().address().toString());
+            List<String> local = List.of(
+                    SILENT_SEED.get(0).toString(), first.self().address().toString());
             node = Lifecycles.of(config.seeds(local), Duration.ZERO);
 
             // Without a timeout, the join would have only two seconds.
@@ -186,12 +174,7 @@ class InitialViewWaiterTest {
     }
 
     private GossipDiscoveryClient client(Duration joinTimeout) {
-        node =
-                new NodeLifecycle(
-                        config,
-                        Duration.ZERO,
-                        joinTimeout,
-                        it -> NodeStarter.SOCKETS.start(it, seeds::get));
+        node = new NodeLifecycle(config, Duration.ZERO, joinTimeout, it -> NodeStarter.SOCKETS.start(it, seeds::get));
         return new GossipDiscoveryClient(node, 0, List.of());
     }
 }

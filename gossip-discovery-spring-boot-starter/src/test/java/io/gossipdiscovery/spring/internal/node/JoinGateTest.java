@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.spring.internal.node.JoinGate.ReadyNodes;
 import io.gossipdiscovery.spring.internal.node.JoinGate.Reason;
-
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import java.time.Duration;
 
 class JoinGateTest {
 
@@ -55,11 +53,9 @@ class JoinGateTest {
         "a policy that blocks DNS,               NONE,           d,  86400, NO_DNS",
         "an address behind NAT,                  JOINED,         vu, 86400, UNREACHABLE"
     })
-    void decides(
-            String name, ReadyNodes ready, String flags, int seconds, @Nullable Reason expected) {
-        assertThat(
-                        gate.reasonToWait(new Given(ready, flags), Duration.ofSeconds(seconds))
-                                .orElse(null))
+    void decides(String name, ReadyNodes ready, String flags, int seconds, @Nullable Reason expected) {
+        assertThat(gate.reasonToWait(new Given(ready, flags), Duration.ofSeconds(seconds))
+                        .orElse(null))
                 .isEqualTo(expected);
     }
 

@@ -9,19 +9,15 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.Lifecycles;
 import io.gossipdiscovery.spring.Settings;
-
+import java.time.Duration;
+import java.util.UUID;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-import java.time.Duration;
-import java.util.UUID;
-
 class NodeLifecycleTest {
-    private final NodeLifecycle node =
-            Lifecycles.of(
-                    Settings.config("bind.port=0", "seeds=", "cluster=test-" + UUID.randomUUID()),
-                    Duration.ofSeconds(1));
+    private final NodeLifecycle node = Lifecycles.of(
+            Settings.config("bind.port=0", "seeds=", "cluster=test-" + UUID.randomUUID()), Duration.ofSeconds(1));
 
     @AfterEach
     void close() {

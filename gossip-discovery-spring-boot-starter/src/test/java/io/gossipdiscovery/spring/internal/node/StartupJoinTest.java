@@ -9,7 +9,12 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.CommandLine;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,13 +36,6 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 
-import java.time.Duration;
-import java.util.Arrays;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
-
 /** Applications that wait for other nodes at startup. */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
@@ -46,8 +44,7 @@ class StartupJoinTest {
 
     private final Applications applications = new Applications();
     private final AtomicReference<List<Address>> seeds = new AtomicReference<>(List.of());
-    private final CompletableFuture<ConfigurableApplicationContext> started =
-            new CompletableFuture<>();
+    private final CompletableFuture<ConfigurableApplicationContext> started = new CompletableFuture<>();
     private final CompletableFuture<List<ServiceInstance>> seenByRunner = new CompletableFuture<>();
 
     @AfterEach
@@ -58,8 +55,12 @@ class StartupJoinTest {
 
     @Test
     void readinessAndRunnersWaitForOtherNodesAndTheirServices() throws Exception {
-        Address stock =
-                applications.start("stock").getBean(GossipNode.class).discovery().self().address();
+        Address stock = applications
+                .start("stock")
+                .getBean(GossipNode.class)
+                .discovery()
+                .self()
+                .address();
         CompletableFuture<ConfigurableApplicationContext> run = run("join.timeout=10m");
         ConfigurableApplicationContext shop = started.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
         ApplicationAvailability availability = shop.getBean(ApplicationAvailability.class);
@@ -78,10 +79,8 @@ class StartupJoinTest {
     }
 
     @Test
-    void theApplicationContinuesWithoutPeersAfterTheTimeout(CapturedOutput output)
-            throws Exception {
-        ConfigurableApplicationContext shop =
-                run("join.timeout=50ms").get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+    void theApplicationContinuesWithoutPeersAfterTheTimeout(CapturedOutput output) throws Exception {
+        ConfigurableApplicationContext shop = run("join.timeout=50ms").get(LIMIT.toSeconds(), TimeUnit.SECONDS);
 
         assertThat(shop.getBean(ApplicationAvailability.class).getReadinessState())
                 .isEqualTo(ReadinessState.ACCEPTING_TRAFFIC);
@@ -106,23 +105,23 @@ class StartupJoinTest {
     }
 
     @Test
-    void anApplicationIsNotReadyBeforeItHasJoinedAReadyNode(CapturedOutput output)
-            throws Exception {
-        Address stock =
-                applications.start("stock").getBean(GossipNode.class).discovery().self().address();
+    void anApplicationIsNotReadyBeforeItHasJoinedAReadyNode(CapturedOutput output) throws Exception {
+        Address stock = applications
+                .start("stock")
+                .getBean(GossipNode.class)
+                .discovery()
+                .self()
+                .address();
         CompletableFuture<ConfigurableApplicationContext> run = run("join.ready-seeds=" + stock);
         ConfigurableApplicationContext shop = started.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
 
-        await().atMost(LIMIT)
-                .until(() -> output.getAll().contains("joined none of the ready nodes"));
+        await().atMost(LIMIT).until(() -> output.getAll().contains("joined none of the ready nodes"));
         assertThat(run).isNotDone();
         AvailabilityChangeEvent.publish(shop, ReadinessState.ACCEPTING_TRAFFIC);
-        Health readiness =
-                shop.getBean("readinessStateHealthIndicator", HealthIndicator.class).health();
+        Health readiness = shop.getBean("readinessStateHealthIndicator", HealthIndicator.class)
+                .health();
         assertThat(readiness.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
-        assertThat(readiness.getDetails().get("reason"))
-                .asString()
-                .contains("clear gossip.discovery.join.ready-seeds");
+        assertThat(readiness.getDetails().get("reason")).asString().contains("clear gossip.discovery.join.ready-seeds");
 
         seeds.set(List.of(stock));
         assertThat(seenByRunner.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).hasSize(1);
@@ -139,43 +138,33 @@ class StartupJoinTest {
     void withoutAFallbackAClosedPortStillStallsTheRollout(CapturedOutput output) {
         CompletableFuture<ConfigurableApplicationContext> run = run("join.ready-seeds=127.0.0.1:1");
 
-        await().atMost(LIMIT)
-                .until(() -> output.getAll().contains("joined none of the ready nodes"));
+        await().atMost(LIMIT).until(() -> output.getAll().contains("joined none of the ready nodes"));
         assertThat(run).isNotDone();
     }
 
     @Test
     void anApplicationThatNobodyCanReachIsNotReady(CapturedOutput output) throws Exception {
-        seeds.set(
-                List.of(
-                        applications
-                                .start("stock")
-                                .getBean(GossipNode.class)
-                                .discovery()
-                                .self()
-                                .address()));
+        seeds.set(List.of(applications
+                .start("stock")
+                .getBean(GossipNode.class)
+                .discovery()
+                .self()
+                .address()));
 
         // A socket on loopback sends nothing to this address, which is reserved for documentation.
         CompletableFuture<ConfigurableApplicationContext> run =
                 run("advertise.address=203.0.113.7", "security.mode=none");
 
-        await().atMost(LIMIT)
-                .until(
-                        () ->
-                                output.getAll()
-                                        .contains(
-                                                "the other nodes cannot reach it at 203.0.113.7"));
+        await().atMost(LIMIT).until(() -> output.getAll().contains("the other nodes cannot reach it at 203.0.113.7"));
         assertThat(run).isNotDone();
     }
 
     @Test
     void aReadinessGroupThatCouldNotStallARolloutStopsTheStart() {
-        assertThatThrownBy(
-                        () ->
-                                applications.start(
-                                        "shop",
-                                        "gossip.discovery.join.ready-seeds=127.0.0.1:1",
-                                        "management.endpoint.health.group.readiness.include=ping"))
+        assertThatThrownBy(() -> applications.start(
+                        "shop",
+                        "gossip.discovery.join.ready-seeds=127.0.0.1:1",
+                        "management.endpoint.health.group.readiness.include=ping"))
                 .hasMessageContaining("lacks readinessState");
     }
 
@@ -209,42 +198,33 @@ class StartupJoinTest {
     private CompletableFuture<ConfigurableApplicationContext> run(String... settings) {
         SpringApplication application = new SpringApplication(Applications.WebApplication.class);
         application.setRegisterShutdownHook(false);
-        application.addInitializers(
-                context -> {
-                    SeedSource source = seeds::get;
-                    context.getBeanFactory().registerSingleton("lateSeeds", source);
-                    ApplicationRunner runner =
-                            arguments -> {
-                                if (!context.isClosed()) {
-                                    seenByRunner.complete(
-                                            context.getBean(DiscoveryClient.class)
-                                                    .getInstances("stock"));
-                                }
-                            };
-                    context.getBeanFactory().registerSingleton("caller", runner);
-                });
+        application.addInitializers(context -> {
+            SeedSource source = seeds::get;
+            context.getBeanFactory().registerSingleton("lateSeeds", source);
+            ApplicationRunner runner = arguments -> {
+                if (!context.isClosed()) {
+                    seenByRunner.complete(context.getBean(DiscoveryClient.class).getInstances("stock"));
+                }
+            };
+            context.getBeanFactory().registerSingleton("caller", runner);
+        });
         ApplicationListener<ApplicationStartedEvent> listener =
                 event -> started.complete(event.getApplicationContext());
         application.addListeners(listener);
-        CommandLine arguments =
-                new CommandLine("spring.application.name=shop")
-                        .and(applications.defaults())
-                        .and(
-                                "gossip.discovery.seeds=",
-                                "logging.level.io.gossipdiscovery.spring=info");
+        CommandLine arguments = new CommandLine("spring.application.name=shop")
+                .and(applications.defaults())
+                .and("gossip.discovery.seeds=", "logging.level.io.gossipdiscovery.spring=info");
         for (String setting : settings) {
             arguments.and("gossip.discovery." + setting);
         }
         CompletableFuture<ConfigurableApplicationContext> run = new CompletableFuture<>();
-        Thread thread =
-                new Thread(
-                        () -> {
-                            try {
-                                run.complete(application.run(arguments.toArray()));
-                            } catch (RuntimeException e) {
-                                run.completeExceptionally(e);
-                            }
-                        });
+        Thread thread = new Thread(() -> {
+            try {
+                run.complete(application.run(arguments.toArray()));
+            } catch (RuntimeException e) {
+                run.completeExceptionally(e);
+            }
+        });
         thread.setDaemon(true);
         thread.start();
         return run;

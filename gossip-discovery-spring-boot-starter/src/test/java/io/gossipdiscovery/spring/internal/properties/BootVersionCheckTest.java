@@ -1,17 +1,15 @@
 package io.gossipdiscovery.spring.internal.properties;
 
 import static io.gossipdiscovery.spring.BootLine.IS_BOOT_3;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.io.IOException;
-import java.util.Set;
 
 /** {@code BootLinesTest} of the publishing tests starts real applications with wrong artifacts. */
 class BootVersionCheckTest {
@@ -22,16 +20,13 @@ class BootVersionCheckTest {
 
     @Test
     void theStarterNamesItself() throws IOException {
-        assertThat(BootVersionCheck.artifactsOnClassPath())
-                .containsExactly(IS_BOOT_3 ? STARTER_3 : STARTER_4);
+        assertThat(BootVersionCheck.artifactsOnClassPath()).containsExactly(IS_BOOT_3 ? STARTER_3 : STARTER_4);
     }
 
     @Test
     void theRightArtifactsPass() {
-        assertThatNoException()
-                .isThrownBy(() -> BootVersionCheck.check("3.4.0", Set.of(STARTER_3, BUS_3)));
-        assertThatNoException()
-                .isThrownBy(() -> BootVersionCheck.check("4.0.0-RC1", Set.of(STARTER_4, BUS_4)));
+        assertThatNoException().isThrownBy(() -> BootVersionCheck.check("3.4.0", Set.of(STARTER_3, BUS_3)));
+        assertThatNoException().isThrownBy(() -> BootVersionCheck.check("4.0.0-RC1", Set.of(STARTER_4, BUS_4)));
     }
 
     /** A native image may lack the files with the names. */
@@ -50,11 +45,9 @@ class BootVersionCheckTest {
 
     @Test
     void theBusThatBringsTheWrongStarterIsNamedToo() {
-        assertThatThrownBy(
-                        () -> BootVersionCheck.check("3.5.16", Set.of(STARTER_3, STARTER_4, BUS_4)))
+        assertThatThrownBy(() -> BootVersionCheck.check("3.5.16", Set.of(STARTER_3, STARTER_4, BUS_4)))
                 .hasMessageEndingWith(
-                        "needs %s and %s, and must not have %s and %s.",
-                        STARTER_3, BUS_3, STARTER_4, BUS_4);
+                        "needs %s and %s, and must not have %s and %s.", STARTER_3, BUS_3, STARTER_4, BUS_4);
     }
 
     @ParameterizedTest

@@ -4,12 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.spring.Settings;
-
-import org.junit.jupiter.api.Test;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.json.JsonParserFactory;
-import org.springframework.util.StreamUtils;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -20,6 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.json.JsonParserFactory;
+import org.springframework.util.StreamUtils;
 
 /** Checks the metadata by which IDEs complete and describe the properties. */
 class ConfigurationMetadataTest {
@@ -69,8 +67,7 @@ class ConfigurationMetadataTest {
     private static Map<String, String> descriptions() {
         Map<String, String> descriptions = new TreeMap<>();
         Map<String, Object> metadata =
-                JsonParserFactory.getJsonParser()
-                        .parseMap(read("/META-INF/spring-configuration-metadata.json"));
+                JsonParserFactory.getJsonParser().parseMap(read("/META-INF/spring-configuration-metadata.json"));
         for (Object entry : (List<?>) metadata.get("properties")) {
             Map<?, ?> property = (Map<?, ?>) entry;
             descriptions.put((String) property.get("name"), (String) property.get("description"));

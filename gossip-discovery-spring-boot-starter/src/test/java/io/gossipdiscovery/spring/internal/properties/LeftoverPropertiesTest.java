@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.internal.properties;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.spring.Applications;
-
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,17 +14,13 @@ import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.mock.env.MockEnvironment;
 
-import java.util.Map;
-
 @ExtendWith(OutputCaptureExtension.class)
 class LeftoverPropertiesTest {
 
     private final MockEnvironment environment = new MockEnvironment();
 
     @ParameterizedTest
-    @CsvSource(
-            textBlock =
-                    """
+    @CsvSource(textBlock = """
             eureka.instance.hostname, registration.host, registration.host
             eureka.instance.nonSecurePort, registration.port, registration.port
             eureka.instance.secure-port-enabled, registration.scheme, registration.scheme
@@ -93,14 +89,9 @@ class LeftoverPropertiesTest {
     void environmentVariablesCount() {
         environment
                 .getPropertySources()
-                .addLast(
-                        new SystemEnvironmentPropertySource(
-                                "systemEnvironment",
-                                Map.of(
-                                        "EUREKA_INSTANCE_HOSTNAME",
-                                        "a",
-                                        "EUREKA_INSTANCE_METADATAMAP_TRACK",
-                                        "b")));
+                .addLast(new SystemEnvironmentPropertySource(
+                        "systemEnvironment",
+                        Map.of("EUREKA_INSTANCE_HOSTNAME", "a", "EUREKA_INSTANCE_METADATAMAP_TRACK", "b")));
 
         assertThat(LeftoverProperties.find(environment)).hasSize(2);
     }

@@ -6,7 +6,7 @@ import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
 import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.node.GossipNode;
-
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,8 +19,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.core.NestedExceptionUtils;
 
-import java.util.UUID;
-
 /**
  * A property that kept an application out of its old registry does not silently lose its effect.
  */
@@ -29,22 +27,19 @@ class OldRegistryOptOutCheckTest {
     private static final String ENABLED = "gossip.discovery.enabled";
     private static final String REGISTERS = "gossip.discovery.registration.enabled";
 
-    private final ApplicationContextRunner onLoopback =
-            new ApplicationContextRunner()
-                    .withConfiguration(
-                            AutoConfigurations.of(GossipDiscoveryAutoConfiguration.class))
-                    .withPropertyValues(
-                            "spring.application.name=shop",
-                            "gossip.discovery.cluster=test-" + UUID.randomUUID(),
-                            "gossip.discovery.shutdown.drain=0s",
-                            "gossip.discovery.registration.port=8080");
+    private final ApplicationContextRunner onLoopback = new ApplicationContextRunner()
+            .withConfiguration(AutoConfigurations.of(GossipDiscoveryAutoConfiguration.class))
+            .withPropertyValues(
+                    "spring.application.name=shop",
+                    "gossip.discovery.cluster=test-" + UUID.randomUUID(),
+                    "gossip.discovery.shutdown.drain=0s",
+                    "gossip.discovery.registration.port=8080");
 
     /** The node claims the address of another machine, but listens on loopback and has no seeds. */
-    private final ApplicationContextRunner inProduction =
-            onLoopback.withPropertyValues(
-                    "gossip.discovery.bind.address=127.0.0.1",
-                    "gossip.discovery.advertise.address=192.0.2.7",
-                    "gossip.discovery.security.key=" + EncryptionKey.generate());
+    private final ApplicationContextRunner inProduction = onLoopback.withPropertyValues(
+            "gossip.discovery.bind.address=127.0.0.1",
+            "gossip.discovery.advertise.address=192.0.2.7",
+            "gossip.discovery.security.key=" + EncryptionKey.generate());
 
     @ParameterizedTest
     @CsvSource({
@@ -64,9 +59,7 @@ class OldRegistryOptOutCheckTest {
         "spring.cloud.zookeeper.discovery.register, " + REGISTERS
     })
     void theStartFailsAndNamesBothChoices(String leftover, String matching) {
-        inProduction
-                .withPropertyValues(leftover + "=false")
-                .run(context -> assertAsksFor(matching, context));
+        inProduction.withPropertyValues(leftover + "=false").run(context -> assertAsksFor(matching, context));
     }
 
     @ParameterizedTest
@@ -80,10 +73,7 @@ class OldRegistryOptOutCheckTest {
         ApplicationContextRunner runner = inProduction.withPropertyValues(leftover);
 
         runner.run(
-                context ->
-                        assertThat(context)
-                                .getFailure()
-                                .hasStackTraceContaining("would still get calls at once"));
+                context -> assertThat(context).getFailure().hasStackTraceContaining("would still get calls at once"));
         runner.withPropertyValues(status + "=up")
                 .run(context -> assertThat(context).hasNotFailed());
     }
@@ -96,60 +86,42 @@ class OldRegistryOptOutCheckTest {
     })
     void environmentVariablesCount(String variable, String matching) {
         inProduction
-                .withInitializer(
-                        context ->
-                                TestPropertyValues.of(variable + "=FALSE")
-                                        .applyTo(
-                                                context.getEnvironment(),
-                                                TestPropertyValues.Type.SYSTEM_ENVIRONMENT))
+                .withInitializer(context -> TestPropertyValues.of(variable + "=FALSE")
+                        .applyTo(context.getEnvironment(), TestPropertyValues.Type.SYSTEM_ENVIRONMENT))
                 .run(context -> assertAsksFor(matching, context));
     }
 
     @Test
     void theMatchingPropertyDecides() {
-        ApplicationContextRunner leftovers =
-                inProduction.withPropertyValues(
-                        "eureka.client.enabled=false", "eureka.client.register-with-eureka=false");
+        ApplicationContextRunner leftovers = inProduction.withPropertyValues(
+                "eureka.client.enabled=false", "eureka.client.register-with-eureka=false");
 
         leftovers
                 .withPropertyValues(ENABLED + "=false")
                 .run(context -> assertThat(context).doesNotHaveBean(GossipNode.class));
-        leftovers
-                .withPropertyValues(ENABLED + "=true")
-                .run(context -> assertAsksFor(REGISTERS, context));
+        leftovers.withPropertyValues(ENABLED + "=true").run(context -> assertAsksFor(REGISTERS, context));
         leftovers
                 .withPropertyValues(ENABLED + "=true", REGISTERS + "=false")
-                .run(
-                        context ->
-                                assertThat(context)
-                                        .hasSingleBean(GossipNode.class)
-                                        .doesNotHaveBean(GossipAutoServiceRegistration.class));
+                .run(context -> assertThat(context)
+                        .hasSingleBean(GossipNode.class)
+                        .doesNotHaveBean(GossipAutoServiceRegistration.class));
         leftovers
                 .withPropertyValues(ENABLED + "=true", REGISTERS + "=true")
-                .run(
-                        context ->
-                                assertThat(context)
-                                        .hasSingleBean(GossipAutoServiceRegistration.class));
+                .run(context -> assertThat(context).hasSingleBean(GossipAutoServiceRegistration.class));
     }
 
     @Test
     void aSwitchThatIsOnMeansNothing() {
         inProduction
                 .withPropertyValues("eureka.client.enabled=true")
-                .run(
-                        context ->
-                                assertThat(context)
-                                        .hasSingleBean(GossipAutoServiceRegistration.class));
+                .run(context -> assertThat(context).hasSingleBean(GossipAutoServiceRegistration.class));
     }
 
     @Test
     void onLoopbackItOnlyWarns(CapturedOutput output) {
         onLoopback
                 .withPropertyValues("eureka.client.enabled=false")
-                .run(
-                        context ->
-                                assertThat(context)
-                                        .hasSingleBean(GossipAutoServiceRegistration.class));
+                .run(context -> assertThat(context).hasSingleBean(GossipAutoServiceRegistration.class));
 
         assertThat(output)
                 .containsOnlyOnce("eureka.client.enabled is false")
@@ -171,8 +143,6 @@ class OldRegistryOptOutCheckTest {
         assertThat(NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure()))
                 .isInstanceOfSatisfying(
                         InvalidGossipPropertyException.class,
-                        it ->
-                                assertThat(it.fix())
-                                        .contains(matching + "=false", matching + "=true"));
+                        it -> assertThat(it.fix()).contains(matching + "=false", matching + "=true"));
     }
 }

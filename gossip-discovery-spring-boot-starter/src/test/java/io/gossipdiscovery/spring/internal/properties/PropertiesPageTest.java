@@ -1,16 +1,9 @@
 package io.gossipdiscovery.spring.internal.properties;
 
 import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.boot.json.JsonParserFactory;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
@@ -28,6 +21,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.json.JsonParserFactory;
 
 /**
  * Compares {@code docs/reference/properties.md} with the configuration metadata of the starter. To
@@ -38,21 +35,18 @@ class PropertiesPageTest {
     private static final Path PAGE = DOCS.resolve("reference/properties.md");
     private static final Path README = Path.of("../README.md");
     private static final String TABLE = "| property | default | meaning |\n|---|---|---|\n";
-    private static final Pattern NAME =
-            Pattern.compile("gossip\\.discovery(\\.[a-z][a-z-]*)+(?![a-z*])");
+    private static final Pattern NAME = Pattern.compile("gossip\\.discovery(\\.[a-z][a-z-]*)+(?![a-z*])");
 
     /** The properties in these groups have no default of their own: the preset sets them. */
     private static final Pattern TIMING =
             Pattern.compile("gossip\\.discovery\\.(probe|suspicion|dissemination|sync)\\..*");
 
     /** The tables of the page. A property belongs to the last one that matches it. */
-    private static final List<Pattern> SECTIONS =
-            List.of(
-                    Pattern.compile(".*"),
-                    Pattern.compile(
-                            ".*\\.(health|load-balancer(?!\\.fallback)|shutdown|order|preset|security\\.mode)(\\..*)?"),
-                    TIMING,
-                    Pattern.compile("(?!.*\\.dissemination\\.(fan-out|interval|mode))" + TIMING));
+    private static final List<Pattern> SECTIONS = List.of(
+            Pattern.compile(".*"),
+            Pattern.compile(".*\\.(health|load-balancer(?!\\.fallback)|shutdown|order|preset|security\\.mode)(\\..*)?"),
+            TIMING,
+            Pattern.compile("(?!.*\\.dissemination\\.(fan-out|interval|mode))" + TIMING));
 
     private final Map<String, Map<?, ?>> properties = properties();
 
@@ -60,11 +54,9 @@ class PropertiesPageTest {
     void thePageListsAllProperties() throws IOException {
         String page = Files.readString(PAGE);
         Iterator<Pattern> sections = SECTIONS.iterator();
-        String expected =
-                Pattern.compile(Pattern.quote(TABLE) + "(\\|.*\\n)*")
-                        .matcher(page)
-                        .replaceAll(
-                                table -> Matcher.quoteReplacement(TABLE + rows(sections.next())));
+        String expected = Pattern.compile(Pattern.quote(TABLE) + "(\\|.*\\n)*")
+                .matcher(page)
+                .replaceAll(table -> Matcher.quoteReplacement(TABLE + rows(sections.next())));
         assertThat(sections).isExhausted();
         if (Boolean.getBoolean("properties.rewrite")) {
             Files.writeString(PAGE, expected);
@@ -96,11 +88,8 @@ class PropertiesPageTest {
     @Test
     void otherPagesNameOnlyExistingProperties() throws IOException {
         try (Stream<Path> docs = Files.walk(DOCS)) {
-            List<Path> pages =
-                    Stream.concat(
-                                    docs.filter(it -> it.toString().endsWith(".md")),
-                                    Stream.of(README))
-                            .toList();
+            List<Path> pages = Stream.concat(docs.filter(it -> it.toString().endsWith(".md")), Stream.of(README))
+                    .toList();
             assertThat(pages).hasSizeGreaterThan(5);
             for (Path page : pages) {
                 assertThat(NAME.matcher(Files.readString(page)).results().map(MatchResult::group))
@@ -112,8 +101,7 @@ class PropertiesPageTest {
 
     /** Accepts a property, the prefix of several properties, and an entry of a map. */
     private boolean exists(String name) {
-        return properties.keySet().stream()
-                        .anyMatch(it -> it.equals(name) || it.startsWith(name + "."))
+        return properties.keySet().stream().anyMatch(it -> it.equals(name) || it.startsWith(name + "."))
                 || properties.entrySet().stream()
                         .filter(it -> it.getValue().get("type").toString().contains("Map<"))
                         .anyMatch(map -> name.startsWith(map.getKey() + "."));
@@ -137,11 +125,10 @@ class PropertiesPageTest {
 
     /** Returns the value of a property such as {@code gossip.discovery.suspicion.flap-limit}. */
     private static Object value(NodeConfig config, String name) {
-        return config.get(
-                config.tuning().keySet().stream()
-                        .filter(it -> name.equals(PREFIX + "." + it))
-                        .findAny()
-                        .orElseThrow());
+        return config.get(config.tuning().keySet().stream()
+                .filter(it -> name.equals(PREFIX + "." + it))
+                .findAny()
+                .orElseThrow());
     }
 
     /** Returns a value as the descriptions write it, such as "1.5 s" or "256,000". */
@@ -151,11 +138,8 @@ class PropertiesPageTest {
             return millis < 1_000
                     ? millis + " ms"
                     : millis < 60_000
-                            ? BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString()
-                                    + " s"
-                            : millis < 3_600_000
-                                    ? millis / 60_000 + " min"
-                                    : millis / 3_600_000 + " h";
+                            ? BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString() + " s"
+                            : millis < 3_600_000 ? millis / 60_000 + " min" : millis / 3_600_000 + " h";
         }
         return value instanceof Number number
                 ? String.format(Locale.ROOT, "%,d", number.longValue())
@@ -166,8 +150,7 @@ class PropertiesPageTest {
     private static Map<String, Map<?, ?>> properties() {
         Map<String, Map<?, ?>> properties = new TreeMap<>();
         try (InputStream in =
-                GossipDiscoveryProperties.class.getResourceAsStream(
-                        "/META-INF/spring-configuration-metadata.json")) {
+                GossipDiscoveryProperties.class.getResourceAsStream("/META-INF/spring-configuration-metadata.json")) {
             String json = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             Object all = JsonParserFactory.getJsonParser().parseMap(json).get("properties");
             for (Object entry : (List<?>) all) {

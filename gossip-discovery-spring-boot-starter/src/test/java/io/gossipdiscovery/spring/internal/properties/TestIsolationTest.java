@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.spring.Applications;
-
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,10 +37,6 @@ import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-
 /** A {@code @SpringBootTest} without discovery properties finds no other node. */
 @Tag("slow")
 class TestIsolationTest {
@@ -58,14 +56,12 @@ class TestIsolationTest {
         NodeConfig one = config(Silent.class);
         NodeConfig other = config(Other.class);
 
-        assertThat(List.of(one, other))
-                .allSatisfy(
-                        config -> {
-                            assertThat(config.cluster()).startsWith("test-");
-                            assertThat(config.seeds()).isEmpty();
-                            assertThat(config.bind().firstPort()).isZero();
-                            assertThat(config.bind().lastPort()).isZero();
-                        });
+        assertThat(List.of(one, other)).allSatisfy(config -> {
+            assertThat(config.cluster()).startsWith("test-");
+            assertThat(config.seeds()).isEmpty();
+            assertThat(config.bind().firstPort()).isZero();
+            assertThat(config.bind().lastPort()).isZero();
+        });
         assertThat(one.cluster()).isNotEqualTo(other.cluster());
     }
 
@@ -81,12 +77,10 @@ class TestIsolationTest {
                 .withInitializer(new ConfigDataApplicationContextInitializer())
                 .withUserConfiguration(Applications.WebApplication.class)
                 .withPropertyValues("eureka.client.enabled=false")
-                .run(
-                        context -> {
-                            assertThat(context.getBean(NodeConfig.class).cluster())
-                                    .startsWith("test-");
-                            assertThat(context.getBean(NodeConfig.class).seeds()).isEmpty();
-                        });
+                .run(context -> {
+                    assertThat(context.getBean(NodeConfig.class).cluster()).startsWith("test-");
+                    assertThat(context.getBean(NodeConfig.class).seeds()).isEmpty();
+                });
     }
 
     @Test
@@ -114,13 +108,7 @@ class TestIsolationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            classes = {
-                WithConfigTree.class,
-                WithLateSource.class,
-                WithDefaults.class,
-                PlainWithVariables.class
-            })
+    @ValueSource(classes = {WithConfigTree.class, WithLateSource.class, WithDefaults.class, PlainWithVariables.class})
     void noOtherSourceEndsTheIsolation(Class<?> test) {
         NodeConfig config = config(test);
 
@@ -134,7 +122,8 @@ class TestIsolationTest {
 
         assertThat(alone.getProperty(REQUIRED)).isEqualTo("false");
         assertThat(alone.getProperty("gossip.discovery.join.timeout")).isEqualTo("0s");
-        assertThat(context(Explicit.class).getEnvironment().getProperty(REQUIRED)).isNull();
+        assertThat(context(Explicit.class).getEnvironment().getProperty(REQUIRED))
+                .isNull();
     }
 
     @Test
@@ -150,10 +139,7 @@ class TestIsolationTest {
     void theClusterInAConfigurationFileIsNotJoinedAndItsKeyIsNotNeeded() {
         NodeConfig config = config(WithDeploymentFile.class);
 
-        assertThat(
-                        context(WithDeploymentFile.class)
-                                .getEnvironment()
-                                .getProperty("spring.application.name"))
+        assertThat(context(WithDeploymentFile.class).getEnvironment().getProperty("spring.application.name"))
                 .isEqualTo("deployed");
         assertThat(config.cluster()).startsWith("test-");
         assertThat(config.seeds()).isEmpty();
@@ -245,8 +231,7 @@ class TestIsolationTest {
     /**
      * Imports its properties from a source that is not a file, as it would from Consul or Vault.
      */
-    @TestPropertySource(
-            properties = "spring.config.import=configtree:target/test-classes/deployed/")
+    @TestPropertySource(properties = "spring.config.import=configtree:target/test-classes/deployed/")
     static class WithConfigTree extends Silent {}
 
     @ContextConfiguration(initializers = LateSource.class)
@@ -259,8 +244,7 @@ class TestIsolationTest {
     static class PlainWithVariables extends Plain {}
 
     /** Overrides all other sources, as Spring Cloud's bootstrap context does with remote ones. */
-    static class LateSource
-            implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+    static class LateSource implements ApplicationContextInitializer<ConfigurableApplicationContext> {
         @Override
         public void initialize(ConfigurableApplicationContext context) {
             context.getEnvironment()
@@ -269,15 +253,13 @@ class TestIsolationTest {
         }
     }
 
-    static class Variables
-            implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+    static class Variables implements ApplicationContextInitializer<ConfigurableApplicationContext> {
         @Override
         public void initialize(ConfigurableApplicationContext context) {
             String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
-            Map<String, Object> variables =
-                    Map.of(
-                            "GOSSIP_DISCOVERY_CLUSTER", "deployed",
-                            "GOSSIP_DISCOVERY_SEEDS", "127.0.0.1:3");
+            Map<String, Object> variables = Map.of(
+                    "GOSSIP_DISCOVERY_CLUSTER", "deployed",
+                    "GOSSIP_DISCOVERY_SEEDS", "127.0.0.1:3");
             context.getEnvironment()
                     .getPropertySources()
                     .replace(name, new SystemEnvironmentPropertySource(name, variables));
@@ -306,8 +288,6 @@ class TestIsolationTest {
     }
 
     @SpringJUnitConfig(Applications.WebApplication.class)
-    @TestPropertySource(
-            locations = "classpath:application.properties",
-            properties = "eureka.client.enabled=false")
+    @TestPropertySource(locations = "classpath:application.properties", properties = "eureka.client.enabled=false")
     static class Plain {}
 }

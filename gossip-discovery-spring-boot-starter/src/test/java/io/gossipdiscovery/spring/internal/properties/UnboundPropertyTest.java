@@ -1,9 +1,18 @@
 package io.gossipdiscovery.spring.internal.properties;
 
 import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,66 +25,44 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-
 /** A name is reported exactly if Spring Boot's binder does not read it. */
 class UnboundPropertyTest {
 
     private static final String SECRET = "c2VjcmV0+2VjcmV0c2Vj/mV0c2VjcmV0c2VjcmV0c2U=";
 
     /** Ways to write a name. Spring Boot accepts some only in files, or only as variables. */
-    private static final List<UnaryOperator<String>> SPELLINGS =
-            List.of(
-                    name -> name,
-                    name ->
-                            Pattern.compile("-(.)")
-                                    .matcher(name)
-                                    .replaceAll(it -> upper(it.group(1))),
-                    name -> name.replace('-', '_'),
-                    name -> name.replace("-", ""),
-                    name -> name.replace('-', '.'),
-                    name -> name.replace("[", ".").replace("]", ""),
-                    UnboundPropertyTest::upper,
-                    UnboundPropertyTest::variable,
-                    name -> variable(name.replace('-', '_')),
-                    name -> variable(name.replaceFirst("-", "_")),
-                    name -> variable(name).toLowerCase(Locale.ROOT));
+    private static final List<UnaryOperator<String>> SPELLINGS = List.of(
+            name -> name,
+            name -> Pattern.compile("-(.)").matcher(name).replaceAll(it -> upper(it.group(1))),
+            name -> name.replace('-', '_'),
+            name -> name.replace("-", ""),
+            name -> name.replace('-', '.'),
+            name -> name.replace("[", ".").replace("]", ""),
+            UnboundPropertyTest::upper,
+            UnboundPropertyTest::variable,
+            name -> variable(name.replace('-', '_')),
+            name -> variable(name.replaceFirst("-", "_")),
+            name -> variable(name).toLowerCase(Locale.ROOT));
 
     @Test
     void aSpellingOfAPropertyIsReportedExactlyIfSpringBootDoesNotBindIt() throws IOException {
-        List<String> inLists =
-                Stream.of("services[0].name", "security.key[0]")
-                        .map(name -> PREFIX + "." + name)
-                        .toList();
+        List<String> inLists = Stream.of("services[0].name", "security.key[0]")
+                .map(name -> PREFIX + "." + name)
+                .toList();
 
         for (List<String> names : List.of(documented(), inLists)) {
             for (UnaryOperator<String> spelling : SPELLINGS) {
                 String[] pairs =
-                        names.stream()
-                                .map(name -> spelling.apply(name) + "=1")
-                                .toArray(String[]::new);
+                        names.stream().map(name -> spelling.apply(name) + "=1").toArray(String[]::new);
                 for (PropertySource<?> source : List.of(file(pairs), variables(pairs))) {
                     Binder binder = Binder.get(environment(source));
-                    boolean hasPrefix =
-                            binder.bind(PREFIX, Bindable.mapOf(String.class, String.class))
-                                    .isBound();
-                    long unbound =
-                            names.stream()
-                                    .filter(name -> !binder.bind(name, String.class).isBound())
-                                    .count();
+                    boolean hasPrefix = binder.bind(PREFIX, Bindable.mapOf(String.class, String.class))
+                            .isBound();
+                    long unbound = names.stream()
+                            .filter(name -> !binder.bind(name, String.class).isBound())
+                            .count();
 
-                    assertThat(find(source))
-                            .as("%s in %s", pairs[0], source)
-                            .hasSize(hasPrefix ? (int) unbound : 0);
+                    assertThat(find(source)).as("%s in %s", pairs[0], source).hasSize(hasPrefix ? (int) unbound : 0);
                 }
             }
         }
@@ -97,9 +84,7 @@ class UnboundPropertyTest {
                 "gossip.discovery.token-file=x"
             })
     void aMisplacedSecurityPropertyIsRecognized(String property) {
-        assertThat(find(file(property)))
-                .singleElement()
-                .returns(true, UnboundProperty::looksLikeSecurity);
+        assertThat(find(file(property))).singleElement().returns(true, UnboundProperty::looksLikeSecurity);
     }
 
     @ParameterizedTest
@@ -150,18 +135,16 @@ class UnboundPropertyTest {
                 "GOSSIP_SECURITY"
             })
     void theServiceVariablesOfKubernetesAreNotReported(String service) {
-        assertThat(
-                        find(
-                                variables(
-                                        service + "_SERVICE_HOST=10.0.0.1",
-                                        service + "_SERVICE_PORT=7946",
-                                        service + "_SERVICE_PORT_GOSSIP_UDP=7946",
-                                        service + "_PORT=udp://10.0.0.1:7946",
-                                        service + "_PORT_7946_UDP=udp://10.0.0.1:7946",
-                                        service + "_PORT_7946_TCP=tcp://10.0.0.1:7946",
-                                        service + "_PORT_7946_TCP_PROTO=tcp",
-                                        service + "_PORT_7946_TCP_PORT=7946",
-                                        service + "_PORT_7946_TCP_ADDR=10.0.0.1")))
+        assertThat(find(variables(
+                        service + "_SERVICE_HOST=10.0.0.1",
+                        service + "_SERVICE_PORT=7946",
+                        service + "_SERVICE_PORT_GOSSIP_UDP=7946",
+                        service + "_PORT=udp://10.0.0.1:7946",
+                        service + "_PORT_7946_UDP=udp://10.0.0.1:7946",
+                        service + "_PORT_7946_TCP=tcp://10.0.0.1:7946",
+                        service + "_PORT_7946_TCP_PROTO=tcp",
+                        service + "_PORT_7946_TCP_PORT=7946",
+                        service + "_PORT_7946_TCP_ADDR=10.0.0.1")))
                 .isEmpty();
     }
 
@@ -185,17 +168,14 @@ class UnboundPropertyTest {
 
     @Test
     void aListThatAnotherSourceOverridesIsNotReported() {
-        assertThat(
-                        find(
-                                variables(
-                                        "GOSSIP_DISCOVERY_SECURITY_KEY=a",
-                                        "GOSSIP_DISCOVERY_SERVICES="),
-                                file(
-                                        "gossip.discovery.security.key[0]=${first}",
-                                        "gossip.discovery.security.key[1]=${second}",
-                                        "gossip.discovery.services[0].name=a",
-                                        "gossip.discovery.services[0].port=${port}",
-                                        "gossip.discovery.services[1].metadata.tls=b")))
+        assertThat(find(
+                        variables("GOSSIP_DISCOVERY_SECURITY_KEY=a", "GOSSIP_DISCOVERY_SERVICES="),
+                        file(
+                                "gossip.discovery.security.key[0]=${first}",
+                                "gossip.discovery.security.key[1]=${second}",
+                                "gossip.discovery.services[0].name=a",
+                                "gossip.discovery.services[0].port=${port}",
+                                "gossip.discovery.services[1].metadata.tls=b")))
                 .isEmpty();
     }
 
@@ -204,8 +184,7 @@ class UnboundPropertyTest {
     void aSecretInTheNameOfAPropertyOrOfItsSourceIsHidden(String separator) {
         String name = "gossip.discovery.security.key" + separator + SECRET.replace("=", "");
         PropertySource<?> source =
-                new MapPropertySource(
-                        "configserver:https://shop:password@git/shop", Map.of(name, ""));
+                new MapPropertySource("configserver:https://shop:password@git/shop", Map.of(name, ""));
 
         assertThat(find(source))
                 .singleElement()
@@ -216,11 +195,10 @@ class UnboundPropertyTest {
     }
 
     private static List<String> documented() throws IOException {
-        List<String> names =
-                Files.readAllLines(Path.of("../docs/reference/properties.md")).stream()
-                        .filter(line -> line.startsWith("| `" + PREFIX))
-                        .map(line -> line.split("`")[1])
-                        .toList();
+        List<String> names = Files.readAllLines(Path.of("../docs/reference/properties.md")).stream()
+                .filter(line -> line.startsWith("| `" + PREFIX))
+                .map(line -> line.split("`")[1])
+                .toList();
         assertThat(names).isNotEmpty();
         return names;
     }

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.autoconfigure.GossipPropertiesCheckAutoConfiguration;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -24,12 +28,6 @@ import org.springframework.context.annotation.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Locale;
-import java.util.Map;
-
 /** What an application is told about its properties when it starts. */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
@@ -37,10 +35,10 @@ import java.util.Map;
 class UnknownPropertiesCheckTest {
 
     private static final String KEY = "A".repeat(43) + "=";
-    private static final String YAML =
-            "gossip:\n  discovery:\n    secuirty:\n      key:\n        - " + KEY + "\n";
+    private static final String YAML = "gossip:\n  discovery:\n    secuirty:\n      key:\n        - " + KEY + "\n";
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @ParameterizedTest
     @ValueSource(
@@ -50,14 +48,10 @@ class UnknownPropertiesCheckTest {
                 "gossip.discovery.enabled=false"
             })
     void aMisplacedSecurityPropertyStopsTheStart(String setting, CapturedOutput output) {
-        startFails(
-                setting,
-                "gossip.discovery.key-file=cluster.key",
-                "gossip.discovery.token-file=tokens");
+        startFails(setting, "gossip.discovery.key-file=cluster.key", "gossip.discovery.token-file=tokens");
 
         assertThat(output)
-                .containsSubsequence(
-                        "APPLICATION FAILED TO START", "looks like a security property", "Action:")
+                .containsSubsequence("APPLICATION FAILED TO START", "looks like a security property", "Action:")
                 .contains("correct or remove gossip.discovery.key-file.")
                 .contains("correct or remove gossip.discovery.token-file.");
     }
@@ -71,8 +65,7 @@ class UnknownPropertiesCheckTest {
         assertRefused(onlyTheCheck(), "--" + name + "=shop");
         assertRefused(withVariables(Map.of(variable, "shop")), "--gossip.discovery.enabled=false");
 
-        assertThat(output)
-                .contains(name + " looks like a security", variable + " looks like a security");
+        assertThat(output).contains(name + " looks like a security", variable + " looks like a security");
     }
 
     @Test
@@ -83,12 +76,7 @@ class UnknownPropertiesCheckTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "metadata.security.key",
-                "metadata.security.key[0]",
-                "services[0].metadata.security.key"
-            })
+    @ValueSource(strings = {"metadata.security.key", "metadata.security.key[0]", "services[0].metadata.security.key"})
     void aKeyThatIsIndentedTooFarDoesNotBecomeMetadata(String name, CapturedOutput output) {
         assertRefused(onlyTheCheck(), "--gossip.discovery." + name + "=" + KEY);
 
@@ -98,9 +86,7 @@ class UnknownPropertiesCheckTest {
     @Test
     void aKeyDoesNotBecomeMetadataThroughAVariable() {
         assertRefused(withVariables(Map.of("GOSSIP_DISCOVERY_METADATA_SECURITY_KEY", KEY)));
-        assertRefused(
-                withVariables(Map.of("KEY", KEY)),
-                "--gossip.discovery.metadata.security.key=${KEY}");
+        assertRefused(withVariables(Map.of("KEY", KEY)), "--gossip.discovery.metadata.security.key=${KEY}");
     }
 
     @ParameterizedTest
@@ -140,16 +126,13 @@ class UnknownPropertiesCheckTest {
         Files.writeString(tree.resolve("key"), KEY);
 
         assertRefused(onlyTheCheck(), "--spring.config.import=" + file.toUri());
-        assertRefused(
-                onlyTheCheck(),
-                "--spring.config.import=configtree:" + directory.resolve("tree") + "/");
+        assertRefused(onlyTheCheck(), "--spring.config.import=configtree:" + directory.resolve("tree") + "/");
         assertThat(output).doesNotContain(KEY);
     }
 
     @Test
     void aPropertySourceOfTheApplicationIsCheckedBeforeItsBeansAreCreated() throws IOException {
-        Path file =
-                Files.writeString(directory.resolve("more.properties"), "gossip.discovery.key=x");
+        Path file = Files.writeString(directory.resolve("more.properties"), "gossip.discovery.key=x");
 
         assertRefused(onlyTheCheck().sources(WithPropertySource.class), "--file=" + file.toUri());
     }
@@ -160,26 +143,25 @@ class UnknownPropertiesCheckTest {
 
         try (ConfigurableApplicationContext context =
                 withVariables(variables).environmentPrefix("shop").run()) {
-            assertThat(
-                            Binder.get(context.getEnvironment())
-                                    .bind("gossip.discovery.security.key", String.class)
-                                    .get())
+            assertThat(Binder.get(context.getEnvironment())
+                            .bind("gossip.discovery.security.key", String.class)
+                            .get())
                     .isEqualTo(KEY);
         }
         assertRefused(
-                withVariables(Map.of("GOSSIP_DISCOVERY_SECURITY_KEY", KEY))
-                        .environmentPrefix("shop"));
-        assertRefused(
-                withVariables(Map.of("SHOP_GOSSIP_DISCOVERY_KEY", KEY)).environmentPrefix("shop"));
+                withVariables(Map.of("GOSSIP_DISCOVERY_SECURITY_KEY", KEY)).environmentPrefix("shop"));
+        assertRefused(withVariables(Map.of("SHOP_GOSSIP_DISCOVERY_KEY", KEY)).environmentPrefix("shop"));
         assertThat(output).contains("SHOP_GOSSIP_DISCOVERY_KEY").doesNotContain(KEY);
     }
 
     @Test
     void anotherUnknownPropertyCausesOneWarning(CapturedOutput output) {
         try (Applications applications = new Applications()) {
-            ConfigurableApplicationContext parent =
-                    applications.start("shop", "gossip.discovery.clsuter=confidential");
-            onlyTheCheck().parent(parent).run("--gossip.discovery.clsuter=confidential").close();
+            ConfigurableApplicationContext parent = applications.start("shop", "gossip.discovery.clsuter=confidential");
+            onlyTheCheck()
+                    .parent(parent)
+                    .run("--gossip.discovery.clsuter=confidential")
+                    .close();
         }
 
         assertThat(output.getAll().lines().filter(line -> line.contains("no such property")))
@@ -196,16 +178,13 @@ class UnknownPropertiesCheckTest {
     }
 
     private static void assertRefused(SpringApplicationBuilder application, String... arguments) {
-        assertThatThrownBy(() -> application.run(arguments))
-                .isInstanceOf(InvalidGossipPropertyException.class);
+        assertThatThrownBy(() -> application.run(arguments)).isInstanceOf(InvalidGossipPropertyException.class);
     }
 
     private static SpringApplicationBuilder withVariables(Map<String, Object> variables) {
         StandardEnvironment environment = new StandardEnvironment();
         String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
-        environment
-                .getPropertySources()
-                .replace(name, new SystemEnvironmentPropertySource(name, variables));
+        environment.getPropertySources().replace(name, new SystemEnvironmentPropertySource(name, variables));
         return onlyTheCheck().environment(environment);
     }
 

@@ -11,7 +11,10 @@ import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -24,11 +27,6 @@ import org.springframework.cloud.client.discovery.event.InstancePreRegisteredEve
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 
 /** Services that an application registers in addition to its web server, or without one. */
 @Tag("slow")
@@ -74,8 +72,7 @@ class AdditionalServicesTest {
     @Test
     void aStartingApplicationIsVisibleButNotCalled() {
         ConfigurableApplicationContext shop =
-                applications.start(
-                        "shop", new Class<?>[] {Applications.WebApplication.class, Slow.class});
+                applications.start("shop", new Class<?>[] {Applications.WebApplication.class, Slow.class});
 
         awaitInstance("shop", InstanceStatus.UP);
         assertThat(shop.getBean(SlowRunner.class).seen).containsExactly(InstanceStatus.STARTING);
@@ -98,8 +95,7 @@ class AdditionalServicesTest {
 
     @Test
     void thePropertyReplacesThePortOfTheWebServer() {
-        ConfigurableApplicationContext shop =
-                start("shop", "gossip.discovery.registration.port=8443");
+        ConfigurableApplicationContext shop = start("shop", "gossip.discovery.registration.port=8443");
 
         assertThat(awaitInstance("shop", InstanceStatus.UP).port()).isEqualTo(8443);
         assertThat(Applications.port(shop)).isNotEqualTo(8443);
@@ -107,10 +103,9 @@ class AdditionalServicesTest {
 
     @Test
     void tooMuchMetadataStopsTheStart() {
-        String[] tooMuch =
-                tooMuch().entrySet().stream()
-                        .map(entry -> entry.getKey() + "=" + entry.getValue())
-                        .toArray(String[]::new);
+        String[] tooMuch = tooMuch().entrySet().stream()
+                .map(entry -> entry.getKey() + "=" + entry.getValue())
+                .toArray(String[]::new);
 
         assertThatThrownBy(() -> start("shop", tooMuch))
                 .rootCause()
@@ -134,16 +129,13 @@ class AdditionalServicesTest {
     }
 
     private ConfigurableApplicationContext start(String name, String... properties) {
-        return applications.start(
-                name, new Class<?>[] {Applications.WebApplication.class, Extras.class}, properties);
+        return applications.start(name, new Class<?>[] {Applications.WebApplication.class, Extras.class}, properties);
     }
 
     /** Waits until the caller sees the service's only instance with that status. */
     private Instance awaitInstance(String service, InstanceStatus status) {
         await().atMost(LIMIT)
-                .until(
-                        () -> all(service).stream().map(Instance::status).toList(),
-                        List.of(status)::equals);
+                .until(() -> all(service).stream().map(Instance::status).toList(), List.of(status)::equals);
         return all(service).get(0);
     }
 
@@ -182,10 +174,9 @@ class AdditionalServicesTest {
         public void run(ApplicationArguments arguments) {
             await().atMost(LIMIT).until(() -> !node.catalog().all("shop").isEmpty());
             assertThat(node.discovery().select("shop").entries()).isEmpty();
-            seen =
-                    node.catalog().all("shop").stream()
-                            .map(listing -> listing.instance().status())
-                            .toList();
+            seen = node.catalog().all("shop").stream()
+                    .map(listing -> listing.instance().status())
+                    .toList();
         }
     }
 }

@@ -12,7 +12,8 @@ import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,12 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cloud.commons.util.InetUtilsProperties;
 import org.springframework.mock.env.MockEnvironment;
 
-import java.util.List;
-import java.util.Map;
-
 class ApplicationInstanceTest {
-    private final MockEnvironment environment =
-            new MockEnvironment().withProperty("spring.application.name", "Shop");
+    private final MockEnvironment environment = new MockEnvironment().withProperty("spring.application.name", "Shop");
 
     @Test
     void theServiceHasTheNameOfTheApplication() {
@@ -46,14 +43,10 @@ class ApplicationInstanceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "shop.example, shop.example",
-        "10.0.0.9, 10.0.0.9",
-        "fd00::7, fd00::7",
-        "[fd00::7], fd00::7"
-    })
+    @CsvSource({"shop.example, shop.example", "10.0.0.9, 10.0.0.9", "fd00::7, fd00::7", "[fd00::7], fd00::7"})
     void registrationHostReplacesTheAddress(String setting, String host) {
-        assertThat(create("registration.host=" + setting, "advertise.address=127.0.0.9").host())
+        assertThat(create("registration.host=" + setting, "advertise.address=127.0.0.9")
+                        .host())
                 .isEqualTo(host);
     }
 
@@ -106,8 +99,7 @@ class ApplicationInstanceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"my_shop", "my shop", "-shop", "shop-", "a..b", "shop.1", "schön", "a/b"})
+    @ValueSource(strings = {"my_shop", "my shop", "-shop", "shop-", "a..b", "shop.1", "schön", "a/b"})
     void aNameThatIsInvalidAsHostIsRefused(String name) {
         environment.setProperty("spring.application.name", name);
 
@@ -130,18 +122,17 @@ class ApplicationInstanceTest {
     @Test
     void additionalServicesShareHostZoneAndVersion() {
         environment.setProperty("spring.application.version", "7");
-        List<Instance> services =
-                additionalServices(
-                        "zone=n1",
-                        "instance-id=shop-1",
-                        "services[0].name=shop-grpc",
-                        "services[0].port=9090",
-                        "services[0].scheme=grpc",
-                        "services[0].metadata.proto=v1",
-                        "services[1].name=Shop",
-                        "services[1].id=shop-1-admin",
-                        "services[1].port=9443",
-                        "services[1].scheme=https");
+        List<Instance> services = additionalServices(
+                "zone=n1",
+                "instance-id=shop-1",
+                "services[0].name=shop-grpc",
+                "services[0].port=9090",
+                "services[0].scheme=grpc",
+                "services[0].metadata.proto=v1",
+                "services[1].name=Shop",
+                "services[1].id=shop-1-admin",
+                "services[1].port=9443",
+                "services[1].scheme=https");
 
         assertThat(services).extracting(Instance::version).containsOnly("7");
         assertThat(services)
@@ -149,10 +140,10 @@ class ApplicationInstanceTest {
                 .extracting(Object::toString)
                 .containsExactly("shop-grpc/shop-1", "shop/shop-1-admin");
         assertThat(services)
-                .extracting(instance -> new GossipServiceInstance(instance).getUri().toString())
+                .extracting(
+                        instance -> new GossipServiceInstance(instance).getUri().toString())
                 .containsExactly("grpc://127.0.0.1:9090", "https://127.0.0.1:9443");
-        assertThat(services.get(0).metadata())
-                .isEqualTo(Map.of("zone", "n1", "proto", "v1", "scheme", "grpc"));
+        assertThat(services.get(0).metadata()).isEqualTo(Map.of("zone", "n1", "proto", "v1", "scheme", "grpc"));
     }
 
     @ParameterizedTest
@@ -161,8 +152,7 @@ class ApplicationInstanceTest {
         "services[0].name=a_b, gossip.discovery.services[0].name is 'a_b'",
         "services[0].name=a, gossip.discovery.services[0].port is 0",
         "services[0].name=a;services[0].port=70000, gossip.discovery.services[0].port is 70000",
-        "services[0].name=a;services[0].port=1;services[0].scheme=a b,"
-                + " gossip.discovery.services[0] is invalid",
+        "services[0].name=a;services[0].port=1;services[0].scheme=a b," + " gossip.discovery.services[0] is invalid",
         "services[0].name=Shop;services[0].port=1, gossip.discovery.services[0].id is 'Shop-",
         "services[0].name=a;services[0].port=1;services[1].name=A;services[1].port=2,"
                 + " gossip.discovery.services[1].id is 'Shop-"
@@ -175,9 +165,9 @@ class ApplicationInstanceTest {
 
     private Instance create(String... settings) {
         GossipDiscoveryProperties properties = Settings.of(settings);
-        BindConfig bind = ConfigMapping.toConfig(properties, new InetUtilsProperties()).bind();
-        String host =
-                bind.advertisedAddress().isEmpty() ? bind.address() : bind.advertisedAddress();
+        BindConfig bind =
+                ConfigMapping.toConfig(properties, new InetUtilsProperties()).bind();
+        String host = bind.advertisedAddress().isEmpty() ? bind.address() : bind.advertisedAddress();
         return ApplicationInstance.create(
                 ApplicationInstance.serviceName(properties, environment),
                 properties,

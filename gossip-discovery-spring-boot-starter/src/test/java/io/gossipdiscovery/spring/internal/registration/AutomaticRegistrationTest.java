@@ -9,7 +9,9 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,10 +33,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-
 /** Registration of a running application. */
 @Tag("slow")
 class AutomaticRegistrationTest {
@@ -53,8 +51,7 @@ class AutomaticRegistrationTest {
 
         Registration registration = context.getBean(Registration.class);
         assertThat(registration.getPort()).isEqualTo(Applications.port(context)).isPositive();
-        assertThat(registration.getUri().toString())
-                .isEqualTo("http://127.0.0.1:" + Applications.port(context));
+        assertThat(registration.getUri().toString()).isEqualTo("http://127.0.0.1:" + Applications.port(context));
         awaitStatus(context, InstanceStatus.UP);
         assertThat(only(context).instance().port()).isEqualTo(Applications.port(context));
     }
@@ -70,9 +67,7 @@ class AutomaticRegistrationTest {
     @Test
     void aReactiveApplicationIsRegistered() {
         ConfigurableApplicationContext context =
-                start(
-                        "spring.main.web-application-type=reactive",
-                        "spring.webflux.base-path=/shop");
+                start("spring.main.web-application-type=reactive", "spring.webflux.base-path=/shop");
 
         awaitStatus(context, InstanceStatus.UP);
         assertThat(only(context).instance().port()).isEqualTo(Applications.port(context));
@@ -99,8 +94,7 @@ class AutomaticRegistrationTest {
 
     @Test
     void callersKnowAnApplicationAsSoonAsItIsReady() {
-        ConfigurableApplicationContext caller =
-                start("gossip.discovery.registration.enabled=false");
+        ConfigurableApplicationContext caller = start("gossip.discovery.registration.enabled=false");
 
         start("gossip.discovery.join.timeout=30s");
 
@@ -141,12 +135,11 @@ class AutomaticRegistrationTest {
     void readinessOfChildContextsIsIgnored() {
         ConfigurableApplicationContext context = start("management.server.port=0");
         awaitStatus(context, InstanceStatus.UP);
-        try (ConfigurableApplicationContext child =
-                new SpringApplicationBuilder(Nothing.class)
-                        .parent(context)
-                        .web(WebApplicationType.NONE)
-                        .registerShutdownHook(false)
-                        .run("--spring.main.banner-mode=off")) {
+        try (ConfigurableApplicationContext child = new SpringApplicationBuilder(Nothing.class)
+                .parent(context)
+                .web(WebApplicationType.NONE)
+                .registerShutdownHook(false)
+                .run("--spring.main.banner-mode=off")) {
             AvailabilityChangeEvent.publish(child, ReadinessState.REFUSING_TRAFFIC);
         }
 
@@ -159,13 +152,10 @@ class AutomaticRegistrationTest {
         ConfigurableApplicationContext context = start();
 
         Recorder recorder = context.getBean(Recorder.class);
-        List<ApplicationEvent> events =
-                recorder.events.stream()
-                        .filter(
-                                event ->
-                                        event instanceof InstancePreRegisteredEvent
-                                                || event instanceof InstanceRegisteredEvent<?>)
-                        .toList();
+        List<ApplicationEvent> events = recorder.events.stream()
+                .filter(event ->
+                        event instanceof InstancePreRegisteredEvent || event instanceof InstanceRegisteredEvent<?>)
+                .toList();
         assertThat(events).hasSize(2);
         assertThat(events.get(0)).isInstanceOf(InstancePreRegisteredEvent.class);
         assertThat(events.get(1)).isInstanceOf(InstanceRegisteredEvent.class);
@@ -182,8 +172,7 @@ class AutomaticRegistrationTest {
         WebServerApplicationContext management = management(context);
         int port = management.getWebServer().getPort();
         assertThat(port).isNotEqualTo(Applications.port(context));
-        assertThat(context.getBean(Registration.class).getPort())
-                .isEqualTo(Applications.port(context));
+        assertThat(context.getBean(Registration.class).getPort()).isEqualTo(Applications.port(context));
         assertThat(context.getBean(Registration.class).getMetadata())
                 .containsEntry("management.port", Integer.toString(port))
                 .containsEntry("management.context-path", "/ops");
@@ -191,19 +180,17 @@ class AutomaticRegistrationTest {
 
     @Test
     void withoutRegistrationDiscoveryIsStillReady() {
-        for (String off :
-                List.of(
-                        "gossip.discovery.registration.enabled=false",
-                        "spring.cloud.service-registry.auto-registration.enabled=false")) {
+        for (String off : List.of(
+                "gossip.discovery.registration.enabled=false",
+                "spring.cloud.service-registry.auto-registration.enabled=false")) {
             ConfigurableApplicationContext context = start(off);
 
-            assertThat(context.getBeansOfType(Registration.class))
-                    .hasSize(off.startsWith("gossip") ? 1 : 0);
+            assertThat(context.getBeansOfType(Registration.class)).hasSize(off.startsWith("gossip") ? 1 : 0);
             assertThat(context.getBeanProvider(AutoServiceRegistration.class).getIfAvailable())
                     .isNull();
-            assertThat(context.getBean(ServiceRegistry.class))
-                    .isInstanceOf(GossipServiceRegistry.class);
-            assertThat(context.getBean(GossipNode.class).discovery().registered()).isEmpty();
+            assertThat(context.getBean(ServiceRegistry.class)).isInstanceOf(GossipServiceRegistry.class);
+            assertThat(context.getBean(GossipNode.class).discovery().registered())
+                    .isEmpty();
             assertThat(context.getBean(Recorder.class).of(InstanceRegisteredEvent.class))
                     .hasSize(1);
         }
@@ -212,8 +199,7 @@ class AutomaticRegistrationTest {
     @Test
     void enableDiscoveryClientCanDisableRegistration() {
         ConfigurableApplicationContext context =
-                applications.start(
-                        "shop", new Class<?>[] {Applications.WebApplication.class, NotMe.class});
+                applications.start("shop", new Class<?>[] {Applications.WebApplication.class, NotMe.class});
 
         assertThat(context.getBeanProvider(Registration.class).getIfAvailable()).isNull();
         assertThat(context.getBean(GossipNode.class).discovery().registered()).isEmpty();
@@ -221,20 +207,17 @@ class AutomaticRegistrationTest {
 
     @Test
     void callersStopCallingBeforeTheWebServerStops() {
-        ConfigurableApplicationContext caller =
-                start("gossip.discovery.registration.enabled=false");
+        ConfigurableApplicationContext caller = start("gossip.discovery.registration.enabled=false");
         ConfigurableApplicationContext context = start("gossip.discovery.shutdown.drain=25s");
         awaitStatus(caller, InstanceStatus.UP);
 
         GossipNode others = caller.getBean(GossipNode.class);
         GossipNode node = context.getBean(GossipNode.class);
         List<Boolean> seen = new CopyOnWriteArrayList<>();
-        AtWebShutdown.of(
-                context,
-                () -> {
-                    seen.add(node.isRunning());
-                    seen.add(others.catalog().all("shop").stream().noneMatch(CatalogEntry::isUp));
-                });
+        AtWebShutdown.of(context, () -> {
+            seen.add(node.isRunning());
+            seen.add(others.catalog().all("shop").stream().noneMatch(CatalogEntry::isUp));
+        });
         context.close();
 
         assertThat(seen).containsExactly(true, true);
@@ -242,10 +225,7 @@ class AutomaticRegistrationTest {
     }
 
     private ConfigurableApplicationContext start(String... properties) {
-        return applications.start(
-                "shop",
-                new Class<?>[] {Applications.WebApplication.class, Extras.class},
-                properties);
+        return applications.start("shop", new Class<?>[] {Applications.WebApplication.class, Extras.class}, properties);
     }
 
     private static WebServerApplicationContext management(ConfigurableApplicationContext context) {
@@ -259,7 +239,8 @@ class AutomaticRegistrationTest {
     }
 
     private static CatalogEntry only(ConfigurableApplicationContext context) {
-        List<CatalogEntry> listings = context.getBean(GossipNode.class).catalog().all("shop");
+        List<CatalogEntry> listings =
+                context.getBean(GossipNode.class).catalog().all("shop");
         assertThat(listings).hasSize(1);
         return listings.get(0);
     }
@@ -285,14 +266,12 @@ class AutomaticRegistrationTest {
     static class NotMe {}
 
     /** Remembers the context of the management server. */
-    static final class ManagementContexts
-            implements ApplicationListener<WebServerInitializedEvent> {
+    static final class ManagementContexts implements ApplicationListener<WebServerInitializedEvent> {
         private volatile WebServerApplicationContext management;
 
         @Override
         public void onApplicationEvent(WebServerInitializedEvent event) {
-            if (WebServerApplicationContext.hasServerNamespace(
-                    event.getApplicationContext(), "management")) {
+            if (WebServerApplicationContext.hasServerNamespace(event.getApplicationContext(), "management")) {
                 management = event.getApplicationContext();
             }
         }

@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.internal.registration;
 import static io.gossipdiscovery.model.InstanceStatus.DRAINING;
 import static io.gossipdiscovery.model.InstanceStatus.STARTING;
 import static io.gossipdiscovery.model.InstanceStatus.UP;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -11,13 +10,11 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.discovery.SingleNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-
+import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.util.Locale;
 
 class GossipServiceRegistryTest {
     private static final Instance CART = Instance.of("cart", "cart-1", "127.0.0.1", 8080);

@@ -5,11 +5,9 @@ import static io.gossipdiscovery.model.InstanceStatus.DRAINING;
 import static io.gossipdiscovery.model.InstanceStatus.OUT_OF_SERVICE;
 import static io.gossipdiscovery.model.InstanceStatus.STARTING;
 import static io.gossipdiscovery.model.InstanceStatus.UP;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.InstanceStatus;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

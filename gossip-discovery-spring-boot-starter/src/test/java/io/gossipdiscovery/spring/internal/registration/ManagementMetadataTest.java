@@ -4,21 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
-
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.env.MockEnvironment;
-
-import java.util.Map;
 
 class ManagementMetadataTest {
     private static final Instance SHOP = Instance.of("shop", "shop-1", "10.0.0.7", 8080);
     private static final WebServer MAIN = new WebServer(8080, null, false, null);
     private static final Address NODE = Address.of("10.0.0.7", 7946);
 
-    private final MockEnvironment environment =
-            new MockEnvironment()
-                    .withProperty("local.server.port", "8080")
-                    .withProperty("local.management.port", "8080");
+    private final MockEnvironment environment = new MockEnvironment()
+            .withProperty("local.server.port", "8080")
+            .withProperty("local.management.port", "8080");
     private WebServer separate;
 
     @Test
@@ -27,12 +24,7 @@ class ManagementMetadataTest {
         environment.setProperty("spring.mvc.servlet.path", "/api");
 
         assertThat(metadata(SHOP))
-                .isEqualTo(
-                        Map.of(
-                                "management.port",
-                                "8080",
-                                "management.context-path",
-                                "/shop/api/actuator"));
+                .isEqualTo(Map.of("management.port", "8080", "management.context-path", "/shop/api/actuator"));
     }
 
     @Test
@@ -43,14 +35,13 @@ class ManagementMetadataTest {
         environment.setProperty("management.endpoints.web.base-path", "/state");
 
         assertThat(metadata(SHOP.withSecure(true)))
-                .isEqualTo(
-                        Map.of(
-                                "management.port",
-                                "9090",
-                                "management.context-path",
-                                "/ops/state",
-                                "management.scheme",
-                                "http"));
+                .isEqualTo(Map.of(
+                        "management.port",
+                        "9090",
+                        "management.context-path",
+                        "/ops/state",
+                        "management.scheme",
+                        "http"));
         separate = new WebServer(9090, null, true, null);
         assertThat(metadata(SHOP)).containsEntry("management.scheme", "https");
     }
@@ -77,6 +68,7 @@ class ManagementMetadataTest {
     }
 
     private Map<String, String> metadata(Instance instance) {
-        return ManagementMetadata.addTo(instance, environment, MAIN, separate, NODE).metadata();
+        return ManagementMetadata.addTo(instance, environment, MAIN, separate, NODE)
+                .metadata();
     }
 }

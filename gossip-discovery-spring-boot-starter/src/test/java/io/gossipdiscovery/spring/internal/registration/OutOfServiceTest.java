@@ -10,7 +10,11 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,12 +29,6 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-
 /** Instances that are registered and ready, but get no calls until they are promoted. */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
@@ -40,7 +38,8 @@ class OutOfServiceTest {
 
     private final Applications applications = new Applications();
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @AfterEach
     void close() {
@@ -54,12 +53,11 @@ class OutOfServiceTest {
                 "eureka.instance.initial-status=OUT_OF_SERVICE"
             })
     void anOperatorPromotesAllServicesOfTheApplication(String setting) {
-        ConfigurableApplicationContext shop =
-                applications.start(
-                        "shop",
-                        setting,
-                        "gossip.discovery.services[0].name=shop-grpc",
-                        "gossip.discovery.services[0].port=9090");
+        ConfigurableApplicationContext shop = applications.start(
+                "shop",
+                setting,
+                "gossip.discovery.services[0].name=shop-grpc",
+                "gossip.discovery.services[0].port=9090");
 
         assertThat(shop.getBean(ApplicationAvailability.class).getReadinessState())
                 .isEqualTo(ReadinessState.ACCEPTING_TRAFFIC);
@@ -81,8 +79,7 @@ class OutOfServiceTest {
         awaitStatus(shop, InstanceStatus.UP);
 
         Files.delete(file);
-        await().atMost(LIMIT)
-                .until(() -> output.getAll().contains("its last content UP still applies"));
+        await().atMost(LIMIT).until(() -> output.getAll().contains("its last content UP still applies"));
         assertThat(statuses(shop)).containsExactly(InstanceStatus.UP);
 
         Files.writeString(file, "DOWN");
@@ -97,8 +94,7 @@ class OutOfServiceTest {
 
         AvailabilityChangeEvent.publish(shop, ReadinessState.REFUSING_TRAFFIC);
         // A restart of the registration ends the grace period at once.
-        GossipAutoServiceRegistration registration =
-                shop.getBean(GossipAutoServiceRegistration.class);
+        GossipAutoServiceRegistration registration = shop.getBean(GossipAutoServiceRegistration.class);
         registration.stop();
         registration.start();
 
@@ -109,17 +105,12 @@ class OutOfServiceTest {
     void aMissingFileStopsTheStart(CapturedOutput output) {
         Path file = folder.resolve("status");
 
-        assertThatThrownBy(
-                () ->
-                        applications.start(
-                                "shop", "gossip.discovery.registration.status-file=" + file));
-        assertThat(output)
-                .contains("registration.status-file is", "NoSuchFile", "Write UP into the file");
+        assertThatThrownBy(() -> applications.start("shop", "gossip.discovery.registration.status-file=" + file));
+        assertThat(output).contains("registration.status-file is", "NoSuchFile", "Write UP into the file");
     }
 
     private static void promote(ConfigurableApplicationContext context) {
-        context.getBean(GossipServiceRegistry.class)
-                .setStatus(context.getBean(GossipRegistration.class), "UP");
+        context.getBean(GossipServiceRegistry.class).setStatus(context.getBean(GossipRegistration.class), "UP");
     }
 
     private static void awaitStatus(ConfigurableApplicationContext context, InstanceStatus status) {

@@ -1,10 +1,9 @@
 package io.gossipdiscovery.spring.internal.registration;
 
-import org.springframework.context.ApplicationEvent;
-import org.springframework.context.ApplicationListener;
-
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
 
 /** Keeps the events of an application context. */
 final class Recorder implements ApplicationListener<ApplicationEvent> {

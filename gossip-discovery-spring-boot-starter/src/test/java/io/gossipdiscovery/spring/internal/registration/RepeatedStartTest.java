@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.internal.registration;
 
 import static io.gossipdiscovery.spring.BootLine.IS_BOOT_3;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -13,7 +12,9 @@ import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,10 +27,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.LifecycleProcessor;
 import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.test.util.ReflectionTestUtils;
-
-import java.time.Duration;
-import java.util.List;
-import java.util.function.Consumer;
 
 /** An application whose context stops and starts again several times. */
 @Tag("slow")
@@ -58,10 +55,8 @@ class RepeatedStartTest {
         for (int round = 0; round < ROUNDS; round++) {
             way.down.accept(shop);
             await().atMost(LIMIT)
-                    .until(
-                            () ->
-                                    ports(observer, "shop").isEmpty()
-                                            && ports(observer, "by-hand").isEmpty());
+                    .until(() -> ports(observer, "shop").isEmpty()
+                            && ports(observer, "by-hand").isEmpty());
             way.up.accept(shop);
             awaitBoth(observer, shop);
 
@@ -77,15 +72,13 @@ class RepeatedStartTest {
     @Test
     void anInstanceRegisteredInCodeIsDrained() {
         ConfigurableApplicationContext observer = applications.start("observer");
-        ConfigurableApplicationContext worker =
-                applications.start(
-                        "worker",
-                        "spring.main.web-application-type=none",
-                        "gossip.discovery.shutdown.drain=20s");
+        ConfigurableApplicationContext worker = applications.start(
+                "worker", "spring.main.web-application-type=none", "gossip.discovery.shutdown.drain=20s");
         registerByHand(worker);
         await().atMost(LIMIT).until(() -> ports(observer, "by-hand").equals(List.of(9090)));
         Catalog[] seen = new Catalog[1];
-        AtWebShutdown.of(worker, () -> seen[0] = observer.getBean(GossipNode.class).catalog());
+        AtWebShutdown.of(
+                worker, () -> seen[0] = observer.getBean(GossipNode.class).catalog());
 
         SpringApplication.exit(worker);
 
@@ -94,23 +87,17 @@ class RepeatedStartTest {
 
     private static void registerByHand(ConfigurableApplicationContext context) {
         context.getBean(GossipServiceRegistry.class)
-                .register(
-                        new GossipRegistration(
-                                Instance.of("by-hand", "by-hand-1", "127.0.0.1", 9090)));
+                .register(new GossipRegistration(Instance.of("by-hand", "by-hand-1", "127.0.0.1", 9090)));
     }
 
-    private static void awaitBoth(
-            ConfigurableApplicationContext observer, ConfigurableApplicationContext shop) {
+    private static void awaitBoth(ConfigurableApplicationContext observer, ConfigurableApplicationContext shop) {
         awaitPort(observer, "shop", shop);
         await().atMost(LIMIT).until(() -> ports(observer, "by-hand").equals(List.of(9090)));
     }
 
     private static void awaitPort(
-            ConfigurableApplicationContext observer,
-            String service,
-            ConfigurableApplicationContext context) {
-        await().atMost(LIMIT)
-                .until(() -> ports(observer, service).equals(List.of(Applications.port(context))));
+            ConfigurableApplicationContext observer, String service, ConfigurableApplicationContext context) {
+        await().atMost(LIMIT).until(() -> ports(observer, service).equals(List.of(Applications.port(context))));
     }
 
     private static List<Integer> ports(ConfigurableApplicationContext context, String service) {
@@ -138,10 +125,7 @@ class RepeatedStartTest {
     enum Way {
         STOP(ConfigurableApplicationContext::stop, ConfigurableApplicationContext::start, true),
         /** Used by Spring for the cached contexts of tests. */
-        PAUSE(
-                context -> onContext(context, "pause"),
-                context -> onContext(context, "restart"),
-                false),
+        PAUSE(context -> onContext(context, "pause"), context -> onContext(context, "restart"), false),
         /** Used around a checkpoint of the JVM (CRaC). */
         CHECKPOINT(
                 context -> onProcessor(context, "stopForRestart"),
@@ -168,9 +152,7 @@ class RepeatedStartTest {
 
         private static void onProcessor(ConfigurableApplicationContext context, String method) {
             ReflectionTestUtils.invokeMethod(
-                    context.getBean(
-                            AbstractApplicationContext.LIFECYCLE_PROCESSOR_BEAN_NAME,
-                            LifecycleProcessor.class),
+                    context.getBean(AbstractApplicationContext.LIFECYCLE_PROCESSOR_BEAN_NAME, LifecycleProcessor.class),
                     method);
         }
     }

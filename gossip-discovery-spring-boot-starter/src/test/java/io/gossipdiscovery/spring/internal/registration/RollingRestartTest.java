@@ -4,12 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.spring.Applications;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.context.ConfigurableApplicationContext;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +11,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /** An instance stops as soon as its replacement has started. */
 @Tag("slow")
@@ -35,8 +33,7 @@ class RollingRestartTest {
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> !discovery.getInstances("stock").isEmpty());
 
-            Future<List<RuntimeException>> failures =
-                    thread.submit(() -> callUntil(isOver, caller));
+            Future<List<RuntimeException>> failures = thread.submit(() -> callUntil(isOver, caller));
             for (int i = 0; i < RESTARTS; i++) {
                 ConfigurableApplicationContext replacement = startStock(applications);
                 instance.close();
@@ -56,8 +53,7 @@ class RollingRestartTest {
     }
 
     /** Calls the service without pause and returns the failures. */
-    private static List<RuntimeException> callUntil(
-            AtomicBoolean isOver, ConfigurableApplicationContext caller) {
+    private static List<RuntimeException> callUntil(AtomicBoolean isOver, ConfigurableApplicationContext caller) {
         List<RuntimeException> failures = new ArrayList<>();
         while (!isOver.get()) {
             try {

@@ -14,7 +14,11 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.internal.node.NodeStarter;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,19 +26,12 @@ import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ConfigurableApplicationContext;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-
 /** Which statuses an instance reports from the moment at which its application is told to stop. */
 @Tag("slow")
 class StatusAtShutdownTest {
     private final Applications applications = new Applications();
     private final ConfigurableApplicationContext stock =
-            applications.start(
-                    "stock", new Class<?>[] {Applications.WebApplication.class, Registered.class});
+            applications.start("stock", new Class<?>[] {Applications.WebApplication.class, Registered.class});
     private final Registered registered = stock.getBean(Registered.class);
 
     @AfterEach
@@ -44,22 +41,19 @@ class StatusAtShutdownTest {
 
     @Test
     void anInstanceThatIsUpStaysCallableAsALastResort() {
-        assertThat(statusesAtShutdownFrom(InstanceStatus.UP))
-                .containsExactly(InstanceStatus.DRAINING);
+        assertThat(statusesAtShutdownFrom(InstanceStatus.UP)).containsExactly(InstanceStatus.DRAINING);
     }
 
     /** Fails if Spring renames the method by which the registration recognizes a shutdown. */
     @Test
     void aShutdownIsRecognizedAtItsFirstEvent() {
-        GossipAutoServiceRegistration registration =
-                stock.getBean(GossipAutoServiceRegistration.class);
+        GossipAutoServiceRegistration registration = stock.getBean(GossipAutoServiceRegistration.class);
         List<Boolean> isRunning = new ArrayList<>();
-        stock.addApplicationListener(
-                event -> {
-                    if (event instanceof AvailabilityChangeEvent<?>) {
-                        isRunning.add(registration.isRunning());
-                    }
-                });
+        stock.addApplicationListener(event -> {
+            if (event instanceof AvailabilityChangeEvent<?>) {
+                isRunning.add(registration.isRunning());
+            }
+        });
 
         stock.close();
 
@@ -68,8 +62,7 @@ class StatusAtShutdownTest {
 
     @Test
     void anInstanceThatAnOperatorTookOutStaysOut() {
-        stock.getBean(GossipServiceRegistry.class)
-                .setStatus(stock.getBean(GossipRegistration.class), "OUT_OF_SERVICE");
+        stock.getBean(GossipServiceRegistry.class).setStatus(stock.getBean(GossipRegistration.class), "OUT_OF_SERVICE");
 
         assertThat(statusesAtShutdownFrom(InstanceStatus.OUT_OF_SERVICE)).isEmpty();
     }
@@ -110,11 +103,10 @@ class StatusAtShutdownTest {
             after.firstInstance()
                     .map(Instance::status)
                     .filter(status -> status != last)
-                    .ifPresent(
-                            status -> {
-                                changes.add(status);
-                                last = status;
-                            });
+                    .ifPresent(status -> {
+                        changes.add(status);
+                        last = status;
+                    });
         }
     }
 }

@@ -5,7 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.Applications.WebApplication;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -28,11 +31,6 @@ import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
-
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
@@ -62,25 +60,22 @@ class UnlistedWarningTest {
     @ParameterizedTest
     @CsvSource({"slow, takes more than 5 s", "failing, reports a failure"})
     void aHealthGroupIsNamed(String indicator, String cause) {
-        warnNow(
-                applications.start(
-                        "shop",
-                        new Class<?>[] {WebApplication.class, Indicators.class},
-                        "management.endpoint.health.probes.enabled=true",
-                        "management.endpoint.health.group.readiness.include=" + indicator));
+        warnNow(applications.start(
+                "shop",
+                new Class<?>[] {WebApplication.class, Indicators.class},
+                "management.endpoint.health.probes.enabled=true",
+                "management.endpoint.health.group.readiness.include=" + indicator));
 
         assertThat(output).contains("because its health group 'readiness' " + cause);
     }
 
     @Test
-    void refusedTrafficIsNamedButAnInstanceOutOfServiceIsNot(@TempDir Path folder)
-            throws IOException {
+    void refusedTrafficIsNamedButAnInstanceOutOfServiceIsNot(@TempDir Path folder) throws IOException {
         Path status = Files.writeString(folder.resolve("status"), "anything-else");
-        ApplicationContext shop =
-                applications.start(
-                        "shop",
-                        "gossip.discovery.registration.initial-status=out-of-service",
-                        "gossip.discovery.registration.status-file=" + status.toUri());
+        ApplicationContext shop = applications.start(
+                "shop",
+                "gossip.discovery.registration.initial-status=out-of-service",
+                "gossip.discovery.registration.status-file=" + status.toUri());
         assertThat(shop.getBean(GossipAutoServiceRegistration.class).reasonsForNoCalls(""))
                 .isEmpty();
 
@@ -99,8 +94,7 @@ class UnlistedWarningTest {
     }
 
     private static void awaitWarning() {
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> output.getAll().contains("gets no calls yet"));
+        await().atMost(Duration.ofMinutes(1)).until(() -> output.getAll().contains("gets no calls yet"));
     }
 
     record EndlessRunner(ApplicationContext context) implements ApplicationRunner {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.gson.JsonParser;
-
 import io.gossipdiscovery.bridge.internal.consul.ConsulApi;
 import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
@@ -13,14 +12,12 @@ import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each request gets JSON within ten minutes, or an error of one line. */
 class ConsulFuzzTest {
@@ -49,8 +46,7 @@ class ConsulFuzzTest {
     @MethodSource("samples")
     @FuzzTest
     void anyUrlIsAnsweredOrRefused(byte[] url) {
-        Response response =
-                answer(new String(url, StandardCharsets.ISO_8859_1).replace("@", INDEX));
+        Response response = answer(new String(url, StandardCharsets.ISO_8859_1).replace("@", INDEX));
 
         String body = new String(response.body(), StandardCharsets.UTF_8);
         if (response.status() == 200) {
@@ -63,11 +59,8 @@ class ConsulFuzzTest {
 
     private static Response answer(String url) {
         // Netty refuses a URL with these characters before the bridge sees it.
-        HttpRequest head =
-                new DefaultHttpRequest(
-                        HttpVersion.HTTP_1_1,
-                        HttpMethod.GET,
-                        "/v1/" + url.replaceAll("[\\p{Cntrl} ]", "+"));
+        HttpRequest head = new DefaultHttpRequest(
+                HttpVersion.HTTP_1_1, HttpMethod.GET, "/v1/" + url.replaceAll("[\\p{Cntrl} ]", "+"));
         try {
             CompletableFuture<Response> answer = API.handle(Request.of(head, SERVICES.channel));
             SERVICES.channel.advanceTimeBy(10, TimeUnit.MINUTES);

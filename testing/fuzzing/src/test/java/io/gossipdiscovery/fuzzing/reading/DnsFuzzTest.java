@@ -3,10 +3,11 @@ package io.gossipdiscovery.fuzzing.reading;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-
 import io.gossipdiscovery.bridge.internal.dns.DnsAnswers;
 import io.gossipdiscovery.bridge.internal.dns.DnsAnswers.Transport;
-
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.xbill.DNS.DClass;
@@ -16,10 +17,6 @@ import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
-
-import java.io.IOException;
-import java.util.Arrays;
-import java.util.stream.Stream;
 
 /** Each query gets a valid, small answer. An answer gets none, so two servers cannot loop. */
 class DnsFuzzTest {
@@ -39,8 +36,7 @@ class DnsFuzzTest {
     private static byte[] query(String name, int type) {
         Message query = new Message(1);
         query.addRecord(
-                Record.newRecord(Name.fromConstantString(name + ".consul."), type, DClass.IN),
-                Section.QUESTION);
+                Record.newRecord(Name.fromConstantString(name + ".consul."), type, DClass.IN), Section.QUESTION);
         if (type == Type.SRV) {
             query.addRecord(new OPTRecord(4096, 0, 0), Section.ADDITIONAL);
         }

@@ -7,7 +7,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.netty.channel.embedded.EmbeddedChannel;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +17,10 @@ import java.util.concurrent.TimeUnit;
 /** A node with fixed services, and an event loop whose time the test controls. */
 final class ListedServices implements AutoCloseable {
     final EmbeddedChannel channel = new EmbeddedChannel();
-    private final RunningNode node =
-            RunningNode.start(
-                    NodeConfig.local().cluster("fuzz-" + UUID.randomUUID()).bind("127.0.0.1", 0));
+    private final RunningNode node = RunningNode.start(
+            NodeConfig.local().cluster("fuzz-" + UUID.randomUUID()).bind("127.0.0.1", 0));
     final BridgeContext context =
-            new BridgeContext(
-                    node, BridgeConfig.create(), channel.eventLoop(), new BridgeCounters());
+            new BridgeContext(node, BridgeConfig.create(), channel.eventLoop(), new BridgeCounters());
 
     ListedServices() {
         List<Instance> all = new ArrayList<>();
@@ -33,12 +30,11 @@ final class ListedServices implements AutoCloseable {
         }
         node.replace(List.of(), all);
         CompletableFuture<Boolean> isListed = new CompletableFuture<>();
-        node.watch(
-                catalog -> {
-                    if (!catalog.services().isEmpty()) {
-                        isListed.complete(true);
-                    }
-                });
+        node.watch(catalog -> {
+            if (!catalog.services().isEmpty()) {
+                isListed.complete(true);
+            }
+        });
         isListed.orTimeout(30, TimeUnit.SECONDS).join();
     }
 

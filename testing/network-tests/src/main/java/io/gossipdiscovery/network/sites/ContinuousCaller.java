@@ -3,7 +3,6 @@ package io.gossipdiscovery.network.sites;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.network.RealCluster;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -17,17 +16,14 @@ final class ContinuousCaller {
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     private volatile boolean isRunning;
-    private volatile CompletableFuture<Calls> result =
-            CompletableFuture.completedFuture(Calls.NONE);
+    private volatile CompletableFuture<Calls> result = CompletableFuture.completedFuture(Calls.NONE);
 
     /** Makes the first call, and continues on another thread. */
     void start(GossipDiscovery node, String service) {
         Calls first = call(node, service, Calls.NONE);
         isRunning = true;
-        result =
-                CompletableFuture.supplyAsync(
-                        () -> callUntilStopped(node, service, first),
-                        task -> new Thread(task, "caller").start());
+        result = CompletableFuture.supplyAsync(
+                () -> callUntilStopped(node, service, first), task -> new Thread(task, "caller").start());
     }
 
     /** Waits for the last call, and returns the result of all calls since the start. */

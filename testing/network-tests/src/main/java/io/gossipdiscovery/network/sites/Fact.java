@@ -45,7 +45,6 @@ public record Fact(long nanos, String site, int node, String topic, String value
     }
 
     static Fact parse(String[] words) {
-        return new Fact(
-                Long.parseLong(words[0]), words[1], Integer.parseInt(words[2]), words[3], words[4]);
+        return new Fact(Long.parseLong(words[0]), words[1], Integer.parseInt(words[2]), words[3], words[4]);
     }
 }

@@ -9,9 +9,6 @@ import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.ServiceName;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the changes of one node's members and catalog into facts. */
 final class FactReporter implements MemberListener {
@@ -41,9 +39,7 @@ final class FactReporter implements MemberListener {
 
     @Override
     public void memberChanged(@Nullable Member before, @Nullable Member after) {
-        if (after != null
-                && (after.status() == MemberStatus.SUSPECT
-                        || after.status() == MemberStatus.DEAD)) {
+        if (after != null && (after.status() == MemberStatus.SUSPECT || after.status() == MemberStatus.DEAD)) {
             report(System.nanoTime(), Fact.SUSPECTED, after.id().address().host());
         }
         if (live(after) != live(before)) {
@@ -61,11 +57,7 @@ final class FactReporter implements MemberListener {
         Map<String, String> facts = new HashMap<>();
         known.keySet().forEach(topic -> facts.put(topic, ""));
         Set<String> services = new TreeSet<>(catalog.services());
-        catalog.home()
-                .ifPresent(
-                        home ->
-                                catalog.services()
-                                        .forEach(it -> services.add(ServiceName.inSite(it, home))));
+        catalog.home().ifPresent(home -> catalog.services().forEach(it -> services.add(ServiceName.inSite(it, home))));
         for (Site other : catalog.sites()) {
             facts.put(Fact.state(other.name()), other.state().name());
             facts.put(Fact.links(other.name()), "" + other.workingLinks());
@@ -74,14 +66,14 @@ final class FactReporter implements MemberListener {
         }
         for (String service : services) {
             facts.put(Fact.listed(service), hosts(catalog.all(service)));
-            facts.put(Fact.called(service), hosts(router.select(catalog, service).entries()));
+            facts.put(
+                    Fact.called(service), hosts(router.select(catalog, service).entries()));
         }
-        facts.forEach(
-                (topic, value) -> {
-                    if (!value.equals(known.getOrDefault(topic, ""))) {
-                        report(nanos, topic, value);
-                    }
-                });
+        facts.forEach((topic, value) -> {
+            if (!value.equals(known.getOrDefault(topic, ""))) {
+                report(nanos, topic, value);
+            }
+        });
         known = facts;
     }
 

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.network.sites;
 
 import io.gossipdiscovery.network.RealCluster;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +38,8 @@ public final class Facts {
         RealCluster.await(
                 "all nodes of " + site + " have the expected '" + topic + "'",
                 () -> {
-                    List<Fact> now = nodes.stream().map(it -> latest(site, it, topic)).toList();
+                    List<Fact> now =
+                            nodes.stream().map(it -> latest(site, it, topic)).toList();
                     nanos[0] = now.stream().mapToLong(Fact::nanos).max().orElseThrow();
                     return now.stream().map(Fact::value).allMatch(fits);
                 },
@@ -48,8 +48,7 @@ public final class Facts {
     }
 
     private synchronized Fact latest(String site, int node, String topic) {
-        return latest.getOrDefault(
-                new Key(site, node, topic), new Fact(Long.MIN_VALUE, site, node, topic, ""));
+        return latest.getOrDefault(new Key(site, node, topic), new Fact(Long.MIN_VALUE, site, node, topic, ""));
     }
 
     private synchronized List<String> describe(String site) {

@@ -2,7 +2,6 @@ package io.gossipdiscovery.network.sites;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
@@ -48,12 +47,10 @@ final class HostileProxy {
 
     private void forward(HttpExchange exchange, URI target) throws IOException {
         try (exchange) {
-            var to =
-                    (HttpURLConnection)
-                            target.resolve(exchange.getRequestURI()).toURL().openConnection();
+            var to = (HttpURLConnection)
+                    target.resolve(exchange.getRequestURI()).toURL().openConnection();
             to.setRequestMethod(exchange.getRequestMethod());
-            exchange.getRequestHeaders()
-                    .forEach((name, values) -> to.setRequestProperty(name, values.get(0)));
+            exchange.getRequestHeaders().forEach((name, values) -> to.setRequestProperty(name, values.get(0)));
             to.setDoOutput(true);
             exchange.getRequestBody().transferTo(to.getOutputStream());
             if (to.getResponseCode() != 200) {

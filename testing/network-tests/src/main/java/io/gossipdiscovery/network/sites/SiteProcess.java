@@ -2,17 +2,14 @@ package io.gossipdiscovery.network.sites;
 
 import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
-
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.sites.internal.LinkNode;
 import io.gossipdiscovery.sites.internal.link.SiteSettings;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -71,14 +68,9 @@ final class SiteProcess {
         this.site = site;
         this.network = network;
         NodeConfig lan =
-                NodeConfig.lan()
-                        .cluster(cluster)
-                        .key(Sites.key(site))
-                        .seeds(network + "1:7946", network + "3:7946");
+                NodeConfig.lan().cluster(cluster).key(Sites.key(site)).seeds(network + "1:7946", network + "3:7946");
         // Probes wait longer, so that a busy machine causes no suspicion.
-        config =
-                lan.with(PROBE_INTERVAL, Duration.ofMillis(2_500))
-                        .with(PROBE_TIMEOUT, Duration.ofMillis(800));
+        config = lan.with(PROBE_INTERVAL, Duration.ofMillis(2_500)).with(PROBE_TIMEOUT, Duration.ofMillis(800));
     }
 
     /** The arguments are the site, the start of its addresses, the cluster and the weight file. */
@@ -109,7 +101,8 @@ final class SiteProcess {
             case "start" -> start(words[1]);
             case "link" -> link(words[1], List.of(words).subList(2, words.length));
             case "stop" -> {
-                Objects.requireNonNull(linkNodes.remove(words[1]), "no such link node").close();
+                Objects.requireNonNull(linkNodes.remove(words[1]), "no such link node")
+                        .close();
                 node(words[1]).close();
             }
             case "register" -> node(words[1]).register(instance(words[1], words[2]));
@@ -138,14 +131,12 @@ final class SiteProcess {
     /** Starts a web server that answers each request with a text. */
     static void serve(String host, String text) throws IOException {
         var server = HttpServer.create(new InetSocketAddress(host, Wan.SERVICE_PORT), 0);
-        server.createContext(
-                "/",
-                exchange -> {
-                    try (exchange) {
-                        exchange.sendResponseHeaders(200, text.length());
-                        exchange.getResponseBody().write(text.getBytes(UTF_8));
-                    }
-                });
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, text.length());
+                exchange.getResponseBody().write(text.getBytes(UTF_8));
+            }
+        });
         server.start();
     }
 
@@ -161,29 +152,22 @@ final class SiteProcess {
         List<Map<String, String>> settings = new ArrayList<>();
         for (String link : links) {
             String[] parts = link.split(";", -1);
-            settings.add(
-                    Map.of(
-                            "site",
-                            parts[0],
-                            "key-file",
-                            parts[1],
-                            "url",
-                            parts[2],
-                            "export",
-                            parts[3],
-                            "import",
-                            parts[4],
-                            "failover",
-                            parts[5]));
+            settings.add(Map.of(
+                    "site",
+                    parts[0],
+                    "key-file",
+                    parts[1],
+                    "url",
+                    parts[2],
+                    "export",
+                    parts[3],
+                    "import",
+                    parts[4],
+                    "failover",
+                    parts[5]));
         }
         Map<String, String> own =
-                Map.of(
-                        "name",
-                        site,
-                        "listen",
-                        network + node + ":" + Wan.LINK_PORT,
-                        "weight-file",
-                        weightFile);
+                Map.of("name", site, "listen", network + node + ":" + Wan.LINK_PORT, "weight-file", weightFile);
         linkNodes.put(node, LinkNode.start(node(node), SiteSettings.parse(own, settings)));
     }
 
@@ -201,8 +185,7 @@ final class SiteProcess {
         connection.setConnectTimeout(30_000);
         connection.setReadTimeout(120_000);
         int status = connection.getResponseCode();
-        try (InputStream in =
-                status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
+        try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
             return status + " " + (in == null ? "" : new String(in.readAllBytes(), UTF_8));
         }
     }

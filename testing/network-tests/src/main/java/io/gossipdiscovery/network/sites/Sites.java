@@ -1,7 +1,6 @@
 package io.gossipdiscovery.network.sites;
 
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -116,8 +115,7 @@ public final class Sites implements AutoCloseable {
 
     /** Returns a key that differs for each name. It is no secret. */
     public static String key(String name) {
-        return Base64.getEncoder()
-                .encodeToString(Arrays.copyOf(name.getBytes(StandardCharsets.UTF_8), 32));
+        return Base64.getEncoder().encodeToString(Arrays.copyOf(name.getBytes(StandardCharsets.UTF_8), 32));
     }
 
     /** Writes a file into a directory that {@link #close} removes. "hosts" is the JVMs' DNS. */
@@ -145,11 +143,9 @@ public final class Sites implements AutoCloseable {
         if (!Files.exists(key)) {
             write(pair, key(pair));
         }
-        String urls =
-                (imports + failover).isEmpty()
-                        ? ""
-                        : "http://%1$s1:%2$d,http://%1$s2:%2$d"
-                                .formatted(wan.network(site), Wan.LINK_PORT);
+        String urls = (imports + failover).isEmpty()
+                ? ""
+                : "http://%1$s1:%2$d,http://%1$s2:%2$d".formatted(wan.network(site), Wan.LINK_PORT);
         return String.join(";", site, key.toString(), urls, export, imports, failover);
     }
 
@@ -164,14 +160,13 @@ public final class Sites implements AutoCloseable {
 
     /** Starts nodes whose addresses begin with {@code network}. Does not wait for them. */
     public void startAt(String site, String network, int... numbers) {
-        ChildProcess process =
-                startMain(
-                        site,
-                        SiteProcess.class,
-                        site,
-                        network,
-                        CLUSTER,
-                        directory.resolve(site + ".weight").toString());
+        ChildProcess process = startMain(
+                site,
+                SiteProcess.class,
+                site,
+                network,
+                CLUSTER,
+                directory.resolve(site + ".weight").toString());
         for (int node : numbers) {
             nodes(site).put(node, process);
             starts.add(send(site, node, "start " + node));
@@ -197,8 +192,7 @@ public final class Sites implements AutoCloseable {
         List<String> command = java();
         command.addAll(List.of("-jar", JAR.toAbsolutePath().toString()));
         command.addAll(List.of(arguments));
-        command.addAll(
-                List.of("--cluster=" + CLUSTER, "--key-file=" + key, "--seed=" + hosts(site, 3)));
+        command.addAll(List.of("--cluster=" + CLUSTER, "--key-file=" + key, "--seed=" + hosts(site, 3)));
         return command;
     }
 
@@ -213,15 +207,14 @@ public final class Sites implements AutoCloseable {
 
     /** Returns the start of a command for a JVM. Many of them share a small machine. */
     public List<String> java() {
-        return new ArrayList<>(
-                List.of(
-                        ChildProcess.java(),
-                        "-Xmx256m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-Djdk.net.hosts.file=" + directory.resolve("hosts"),
-                        "-Dsun.net.httpserver.nodelay=true",
-                        "-Dorg.slf4j.simpleLogger.defaultLogLevel=error"));
+        return new ArrayList<>(List.of(
+                ChildProcess.java(),
+                "-Xmx256m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Djdk.net.hosts.file=" + directory.resolve("hosts"),
+                "-Dsun.net.httpserver.nodelay=true",
+                "-Dorg.slf4j.simpleLogger.defaultLogLevel=error"));
     }
 
     /** Runs any program in a site until this is closed. Returns its output, which grows. */
@@ -234,8 +227,7 @@ public final class Sites implements AutoCloseable {
     /** Runs a program whose output is appended to a buffer. Ending the result kills the program. */
     ChildProcess startProgram(String site, List<String> command, StringBuffer output) {
         ChildProcess program =
-                ChildProcess.startGuarded(
-                        wan.namespace(site).inside(command), line -> output.append(line + "\n"));
+                ChildProcess.startGuarded(wan.namespace(site).inside(command), line -> output.append(line + "\n"));
         programs.add(program);
         return program;
     }
@@ -244,8 +236,7 @@ public final class Sites implements AutoCloseable {
         String[] words = line.split(Fact.SEPARATOR, -1);
         switch (words[0]) {
             case SiteProcess.ANSWER -> answerTo(words[1]).complete(words[2]);
-            case SiteProcess.ERROR ->
-                    answerTo(words[1]).completeExceptionally(new IllegalStateException(words[2]));
+            case SiteProcess.ERROR -> answerTo(words[1]).completeExceptionally(new IllegalStateException(words[2]));
             default -> facts.add(Fact.parse(words));
         }
     }
@@ -292,8 +283,9 @@ public final class Sites implements AutoCloseable {
     /** Kills the JVM of a node. Returns the time just before. */
     public long kill(String site, int node) {
         ChildProcess process = Objects.requireNonNull(nodes(site).get(node), "no such node");
-        List<Integer> victims =
-                nodes(site).keySet().stream().filter(it -> nodes(site).get(it) == process).toList();
+        List<Integer> victims = nodes(site).keySet().stream()
+                .filter(it -> nodes(site).get(it) == process)
+                .toList();
         long before = process.kill();
         victims.forEach(it -> killedAt.put(wan.network(site) + it, before));
         nodes(site).keySet().removeAll(victims);

@@ -3,7 +3,6 @@ package io.gossipdiscovery.network.sites;
 import io.gossipdiscovery.network.Namespace;
 import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,8 +26,7 @@ public final class Wan implements AutoCloseable {
     private static final String DELAY_MILLIS = "40";
 
     /** The rules keep no state, so a change also hits the connections that are open. */
-    private static final String FIREWALL =
-            """
+    private static final String FIREWALL = """
             table ip wan {
               set cut { type ifname; }
               set tcp_ports { type inet_service; elements = { %d, %d } }
@@ -42,8 +40,7 @@ public final class Wan implements AutoCloseable {
                 udp dport @udp_ports accept
               }
             }
-            """
-                    .formatted(LINK_PORT, SERVICE_PORT);
+            """.formatted(LINK_PORT, SERVICE_PORT);
 
     private final List<String> sites;
     private final List<Namespace> namespaces = new ArrayList<>();
@@ -70,8 +67,7 @@ public final class Wan implements AutoCloseable {
         if (Stream.of("wirefilter", "dpipe", "vde_plug")
                 .anyMatch(it -> ChildProcess.find(it).isEmpty())) {
             return Optional.of(
-                    "wirefilter, dpipe or vde_plug not installed"
-                            + " (Debian packages: vde-wirefilter, vdeplug)");
+                    "wirefilter, dpipe or vde_plug not installed" + " (Debian packages: vde-wirefilter, vdeplug)");
         }
         return Files.isWritable(Path.of("/dev/net/tun"))
                 ? Optional.empty()
@@ -80,14 +76,11 @@ public final class Wan implements AutoCloseable {
 
     private void addSite(String site) {
         namespaces.add(Namespace.open());
-        ip(
-                site,
-                """
+        ip(site, """
                 address add %1$s1/32 dev lo
                 route add local %1$s0/24 dev lo
                 route add local %2$s0/24 dev lo
-                """
-                        .formatted(network(site), PODS));
+                """.formatted(network(site), PODS));
         nft(site, FIREWALL);
     }
 
@@ -95,13 +88,9 @@ public final class Wan implements AutoCloseable {
         addDevice(one, other);
         addDevice(other, one);
         List<String> command = new ArrayList<>(List.of(ChildProcess.tool("dpipe")));
-        command.addAll(
-                namespace(one)
-                        .inside(List.of(ChildProcess.tool("vde_plug"), "tap://" + to(other))));
+        command.addAll(namespace(one).inside(List.of(ChildProcess.tool("vde_plug"), "tap://" + to(other))));
         command.addAll(List.of("=", ChildProcess.tool("wirefilter"), "-d", DELAY_MILLIS, "="));
-        command.addAll(
-                namespace(other)
-                        .inside(List.of(ChildProcess.tool("vde_plug"), "tap://" + to(one))));
+        command.addAll(namespace(other).inside(List.of(ChildProcess.tool("vde_plug"), "tap://" + to(one))));
         StringBuffer output = new StringBuffer();
         wires.add(ChildProcess.startGuarded(command, output::append));
         RealCluster.await(
@@ -112,15 +101,12 @@ public final class Wan implements AutoCloseable {
 
     /** Without ARP and IPv6, the device sends nothing by itself. */
     private void addDevice(String site, String other) {
-        ip(
-                site,
-                """
+        ip(site, """
                 tuntap add dev %1$s mode tap
                 link set dev %1$s address 02:00:00:00:00:01 arp off addrgenmode none
                 link set dev %1$s up
                 route add %2$s0/24 dev %1$s src %3$s1
-                """
-                        .formatted(to(other), network(other), network(site)));
+                """.formatted(to(other), network(other), network(site)));
     }
 
     private boolean isPluggedIn(String site, String other) {
@@ -179,8 +165,7 @@ public final class Wan implements AutoCloseable {
     }
 
     private String ip(String site, String commands) {
-        return namespace(site)
-                .runOrFail(commands + "\n", List.of(ChildProcess.tool("ip"), "-batch", "-"));
+        return namespace(site).runOrFail(commands + "\n", List.of(ChildProcess.tool("ip"), "-batch", "-"));
     }
 
     @Override

@@ -2,16 +2,11 @@ package io.gossipdiscovery.network.sites;
 
 import static io.gossipdiscovery.network.sites.Fact.called;
 import static io.gossipdiscovery.network.sites.Fact.listed;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.network.RequiresNamespaces;
 import io.gossipdiscovery.processes.ChildProcess;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -20,6 +15,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * Two agents each register half of 20 providers and serve Consul's API. A member of their cluster
@@ -42,8 +39,7 @@ class BridgeFaultIT {
 
     private static final Pattern HOST = Pattern.compile("\"Address\":\"([^\"]+)\"");
 
-    private static final String FIREWALL =
-            """
+    private static final String FIREWALL = """
             table ip fault {
               chain output {
                 type filter hook output priority 0; policy accept;
@@ -70,8 +66,7 @@ class BridgeFaultIT {
 
             providersStayWhileTheirAgentCannotConnect("drop", "does not reply", NETWORKS);
             // A node that has peers believes the refusals that it gets, but no other node does.
-            providersStayWhileTheirAgentCannotConnect(
-                    "reject with tcp reset", "refuses connections", List.of("eu"));
+            providersStayWhileTheirAgentCannotConnect("reject with tcp reset", "refuses connections", List.of("eu"));
             onlyThisProviderLeaves(last, providers(FIRST_PROVIDER, LAST_PROVIDER - 1));
             providersOutliveTheirAgent(providers(FIRST_PROVIDER, LAST_PROVIDER - 1));
             onlyThisProviderLeaves(lastButOne, providers(FIRST_PROVIDER, LAST_PROVIDER - 2));
@@ -88,34 +83,26 @@ class BridgeFaultIT {
      * @param warning the text in the log which shows that the agent has noticed the fault
      * @param networks the networks whose bridges must keep all providers
      */
-    private void providersStayWhileTheirAgentCannotConnect(
-            String action, String warning, List<String> networks) {
+    private void providersStayWhileTheirAgentCannotConnect(String action, String warning, List<String> networks) {
         String hosts = providers(FIRST_PROVIDER, LAST_PROVIDER);
         awaitCalled(hosts);
-        nothingIsLostDuring(
-                hosts,
-                () -> {
-                    int start = log.length();
-                    sites.wan().nft("dmz", FIREWALL.formatted(hosts, action));
-                    RealCluster.await(
-                            "the agent notices the fault",
-                            () -> log.indexOf(warning, start) >= 0,
-                            () -> log);
-                    assertAllStayListed(hosts, networks);
-                    sites.wan().nft("dmz", "delete table ip fault");
-                    awaitCalled(hosts);
-                });
+        nothingIsLostDuring(hosts, () -> {
+            int start = log.length();
+            sites.wan().nft("dmz", FIREWALL.formatted(hosts, action));
+            RealCluster.await("the agent notices the fault", () -> log.indexOf(warning, start) >= 0, () -> log);
+            assertAllStayListed(hosts, networks);
+            sites.wan().nft("dmz", "delete table ip fault");
+            awaitCalled(hosts);
+        });
     }
 
     private void providersOutliveTheirAgent(String hosts) {
         awaitCalled(hosts);
-        nothingIsLostDuring(
-                hosts,
-                () -> {
-                    agents.remove("dmz").end();
-                    sites.await("eu", Fact.MEMBERS, "2");
-                    assertAllStayListed(hosts, List.of("eu"));
-                });
+        nothingIsLostDuring(hosts, () -> {
+            agents.remove("dmz").end();
+            sites.await("eu", Fact.MEMBERS, "2");
+            assertAllStayListed(hosts, List.of("eu"));
+        });
     }
 
     private void onlyThisProviderLeaves(ChildProcess provider, String survivors) {
@@ -152,9 +139,7 @@ class BridgeFaultIT {
 
     private void awaitLists(String query, String hosts) {
         RealCluster.await(
-                "all bridges list " + hosts,
-                () -> lists(query).stream().allMatch(hosts::equals),
-                () -> lists(query));
+                "all bridges list " + hosts, () -> lists(query).stream().allMatch(hosts::equals), () -> lists(query));
     }
 
     /** Returns for each running agent the sorted hosts that it lists in Consul's API. */
@@ -163,9 +148,7 @@ class BridgeFaultIT {
     }
 
     private String list(String network, String query) {
-        String url =
-                "http://%s:%d/v1/health/service/orders%s"
-                        .formatted(sites.hosts(network, 1), CONSUL_PORT, query);
+        String url = "http://%s:%d/v1/health/service/orders%s".formatted(sites.hosts(network, 1), CONSUL_PORT, query);
         return HOST.matcher(sites.ask("eu", CALLER, "get " + url))
                 .results()
                 .map(it -> it.group(1))
@@ -193,14 +176,12 @@ class BridgeFaultIT {
         String host = sites.hosts(network, 1);
         String consul = host + ":" + CONSUL_PORT;
         List<String> command =
-                sites.gossipCommand(
-                        "eu", "agent", "--bind=" + host, "--consul=" + consul, "--open=consul");
+                sites.gossipCommand("eu", "agent", "--bind=" + host, "--consul=" + consul, "--open=consul");
         for (String provider : providers.split(",")) {
             command.add("--service=orders=" + provider + ":" + Wan.SERVICE_PORT);
         }
         agents.put(network, sites.startProgram(network, command, log));
-        RealCluster.await(
-                "the agent listens", () -> log.indexOf("consul at " + consul) >= 0, () -> log);
+        RealCluster.await("the agent listens", () -> log.indexOf("consul at " + consul) >= 0, () -> log);
     }
 
     private ChildProcess startProviders(int first, int last) {

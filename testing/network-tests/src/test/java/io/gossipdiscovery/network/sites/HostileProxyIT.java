@@ -2,15 +2,12 @@ package io.gossipdiscovery.network.sites;
 
 import static io.gossipdiscovery.network.sites.Fact.listed;
 import static io.gossipdiscovery.network.sites.Fact.state;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.network.RequiresNamespaces;
-
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
+import org.junit.jupiter.api.Test;
 
 /** Tests a link through a proxy that replays and alters its answers. */
 @RequiresNamespaces(wires = true)
@@ -35,7 +32,8 @@ class HostileProxyIT {
             sites.ask("us", 3, "proxy-mode ALTER");
             awaitForgedAnswers(sites);
 
-            assertThat(sites.facts().values("eu", listed("ledger--us"), attacked)).isEmpty();
+            assertThat(sites.facts().values("eu", listed("ledger--us"), attacked))
+                    .isEmpty();
             assertThat(sites.facts().values("eu", state("us"), silent)).isEmpty();
 
             sites.ask("us", 3, "proxy-mode RECORD");

@@ -4,16 +4,12 @@ import static io.gossipdiscovery.network.sites.Fact.called;
 import static io.gossipdiscovery.network.sites.Fact.links;
 import static io.gossipdiscovery.network.sites.Fact.listed;
 import static io.gossipdiscovery.network.sites.Fact.state;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.GuidePage;
 import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.network.RequiresNamespaces;
 import io.gossipdiscovery.processes.ChildProcess;
-
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 /**
  * Two sites whose pods have the same addresses. The link nodes are agents with the arguments of the
@@ -35,8 +32,7 @@ class IngressIT {
 
     private static final int FRONT = 100;
 
-    private static final String LOAD_BALANCER =
-            """
+    private static final String LOAD_BALANCER = """
             table ip balancer {
               chain prerouting {
                 type nat hook prerouting priority dstnat;
@@ -46,8 +42,7 @@ class IngressIT {
             """;
 
     /** The name with the own site has only local instances. */
-    private static final String NGINX =
-            """
+    private static final String NGINX = """
             daemon off;
             master_process off;
             user root;
@@ -152,18 +147,14 @@ class IngressIT {
     private void start() throws IOException {
         createCertificates();
         sites.wan().openPort("tcp", 80);
-        sites.write(
-                "hosts",
-                """
+        sites.write("hosts", """
                 127.0.0.1 localhost
                 %1$s1 shop-gossip
                 %1$s2 shop-gossip
                 %1$s3 shop-gossip
                 %2$s link.east.example.com orders.east.example.com
                 %3$s link.west.example.com orders.west.example.com
-                """
-                        .formatted(
-                                Wan.PODS, sites.hosts("east", FRONT), sites.hosts("west", FRONT)));
+                """.formatted(Wan.PODS, sites.hosts("east", FRONT), sites.hosts("west", FRONT)));
         for (String site : SITES) {
             Manifest manifest = Manifest.read("sites-" + site + ".yaml");
             String front = sites.hosts(site, FRONT);
@@ -191,10 +182,8 @@ class IngressIT {
         command.addAll(agent.texts("args"));
         command.addAll(List.of(moreArguments));
         command.replaceAll(it -> it.replace("$(POD_IP)", Wan.PODS + pod));
-        command.replaceAll(
-                it ->
-                        it.replace("/etc/link-tls/tls.", "/etc/link-tls/" + site + "-tls.")
-                                .replace("/etc/link-tls", sites.directory().toString()));
+        command.replaceAll(it -> it.replace("/etc/link-tls/tls.", "/etc/link-tls/" + site + "-tls.")
+                .replace("/etc/link-tls", sites.directory().toString()));
         for (Manifest mount : agent.at("volumeMounts").list()) {
             String secret = spec.at("volumes").named(mount.text("name")).text("secret.secretName");
             String key = Sites.key(secret.equals("shop-gossip") ? site : secret);
@@ -210,24 +199,15 @@ class IngressIT {
         String commands = page.block("openssl req").text();
         page.assertAllBlocksUsed();
         ChildProcess.Result result =
-                ChildProcess.run(
-                        "", List.of("sh", "-ec", "cd " + sites.directory() + "\n" + commands));
+                ChildProcess.run("", List.of("sh", "-ec", "cd " + sites.directory() + "\n" + commands));
         assertThat(result.exitCode()).as(result.output()).isZero();
     }
 
     private void startNginx(String site, String host) {
         sites.write(site + ".log", "");
-        Path config =
-                sites.write(site + ".conf", NGINX.formatted(site, sites.hosts(site, FRONT), host));
+        Path config = sites.write(site + ".conf", NGINX.formatted(site, sites.hosts(site, FRONT), host));
         List<String> command =
-                List.of(
-                        ChildProcess.tool("nginx"),
-                        "-p",
-                        sites.directory() + "/",
-                        "-e",
-                        "stderr",
-                        "-c",
-                        "" + config);
+                List.of(ChildProcess.tool("nginx"), "-p", sites.directory() + "/", "-e", "stderr", "-c", "" + config);
         logs.put("nginx of " + site, sites.startProgram(site, command));
     }
 }

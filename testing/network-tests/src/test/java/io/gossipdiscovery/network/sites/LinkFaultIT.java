@@ -3,20 +3,17 @@ package io.gossipdiscovery.network.sites;
 import static io.gossipdiscovery.network.sites.Fact.called;
 import static io.gossipdiscovery.network.sites.Fact.links;
 import static io.gossipdiscovery.network.sites.Fact.problems;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.network.RequiresNamespaces;
 import io.gossipdiscovery.processes.ChildProcess;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * The site eu imports "ledger" from us, and its service "orders" fails over to us. In each site,
@@ -28,8 +25,7 @@ import java.util.function.Consumer;
 @Tag("release")
 class LinkFaultIT {
     private static final List<String> SITES = List.of("eu", "us");
-    private static final Duration DOWN_TIME =
-            Duration.ofSeconds(Long.getLong("network.links-down-seconds", 5));
+    private static final Duration DOWN_TIME = Duration.ofSeconds(Long.getLong("network.links-down-seconds", 5));
 
     @Test
     void aFailoverThatWouldNotWorkIsReported() throws IOException {
@@ -55,14 +51,12 @@ class LinkFaultIT {
 
     @Test
     void noCallFailsWhileAllLinkNodesAreStopped() throws IOException {
-        noCallFailsAfter(
-                "stopped",
-                sites -> {
-                    for (String site : SITES) {
-                        sites.stopLinkNode(site, 1);
-                        sites.stopLinkNode(site, 2);
-                    }
-                });
+        noCallFailsAfter("stopped", sites -> {
+            for (String site : SITES) {
+                sites.stopLinkNode(site, 1);
+                sites.stopLinkNode(site, 2);
+            }
+        });
     }
 
     @Test
@@ -72,24 +66,19 @@ class LinkFaultIT {
             sites.register("ap", "orders", 3, 4);
             sites.await("eu", called("orders"), sites.hosts("us", 3, 4));
 
-            Calls calls =
-                    sites.callDuring(
-                            "eu",
-                            3,
-                            "orders",
-                            () -> {
-                                sites.setWeight("us", 0);
-                                sites.await("eu", called("orders"), sites.hosts("ap", 3, 4));
+            Calls calls = sites.callDuring("eu", 3, "orders", () -> {
+                sites.setWeight("us", 0);
+                sites.await("eu", called("orders"), sites.hosts("ap", 3, 4));
 
-                                // A drained site is still the last resort.
-                                sites.deregister("ap", "orders", 3, 4);
-                                sites.await("eu", called("orders"), sites.hosts("us", 3, 4));
-                                sites.register("ap", "orders", 3, 4);
-                                sites.await("eu", called("orders"), sites.hosts("ap", 3, 4));
+                // A drained site is still the last resort.
+                sites.deregister("ap", "orders", 3, 4);
+                sites.await("eu", called("orders"), sites.hosts("us", 3, 4));
+                sites.register("ap", "orders", 3, 4);
+                sites.await("eu", called("orders"), sites.hosts("ap", 3, 4));
 
-                                sites.setWeight("us", 100);
-                                sites.await("eu", called("orders"), sites.hosts("us", 3, 4));
-                            });
+                sites.setWeight("us", 100);
+                sites.await("eu", called("orders"), sites.hosts("us", 3, 4));
+            });
 
             System.out.printf("A site was drained and brought back: %s%n", calls);
             assertThat(calls.failed()).as("%s", calls).isZero();
@@ -100,16 +89,11 @@ class LinkFaultIT {
         try (Sites sites = new Sites("eu", "us")) {
             link(sites);
             long beginning = System.nanoTime();
-            Calls calls =
-                    sites.callDuring(
-                            "eu",
-                            3,
-                            "ledger--us",
-                            () -> {
-                                fault.accept(sites);
-                                SITES.forEach(site -> sites.await(site, Fact.MEMBERS, "2"));
-                                RealCluster.pause(DOWN_TIME);
-                            });
+            Calls calls = sites.callDuring("eu", 3, "ledger--us", () -> {
+                fault.accept(sites);
+                SITES.forEach(site -> sites.await(site, Fact.MEMBERS, "2"));
+                RealCluster.pause(DOWN_TIME);
+            });
             System.out.printf("All link nodes %s for %s: %s%n", name, DOWN_TIME, calls);
             assertThat(calls.failed()).as("%s", calls).isZero();
             assertThat(sites.facts().values("eu", called("ledger--us"), beginning))

@@ -1,7 +1,5 @@
 package io.gossipdiscovery.network.sites;
 
-import org.yaml.snakeyaml.Yaml;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,21 +7,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import org.yaml.snakeyaml.Yaml;
 
 /** A part of a Kubernetes manifest in docs/deploy. */
 record Manifest(Object value) {
     /** Returns the list of a file's objects. */
     static Manifest read(String file) throws IOException {
         List<Object> objects = new ArrayList<>();
-        new Yaml()
-                .loadAll(Files.readString(Path.of("../../docs/deploy", file)))
-                .forEach(objects::add);
+        new Yaml().loadAll(Files.readString(Path.of("../../docs/deploy", file))).forEach(objects::add);
         return new Manifest(objects);
     }
 
     Manifest object(String kind, String name) {
         return list().stream()
-                .filter(it -> it.text("kind").equals(kind) && it.text("metadata.name").equals(name))
+                .filter(it ->
+                        it.text("kind").equals(kind) && it.text("metadata.name").equals(name))
                 .findFirst()
                 .orElseThrow();
     }
@@ -32,10 +30,7 @@ record Manifest(Object value) {
     Manifest at(String path) {
         Object at = value;
         for (String step : path.split("\\.")) {
-            at =
-                    at instanceof List<?> list
-                            ? list.get(Integer.parseInt(step))
-                            : ((Map<?, ?>) at).get(step);
+            at = at instanceof List<?> list ? list.get(Integer.parseInt(step)) : ((Map<?, ?>) at).get(step);
             if (at == null) {
                 throw new NoSuchElementException(path);
             }
@@ -57,6 +52,9 @@ record Manifest(Object value) {
 
     /** Returns the element of a list that has this name. */
     Manifest named(String name) {
-        return list().stream().filter(it -> it.text("name").equals(name)).findFirst().orElseThrow();
+        return list().stream()
+                .filter(it -> it.text("name").equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 }

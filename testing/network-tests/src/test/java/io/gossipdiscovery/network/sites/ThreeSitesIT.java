@@ -5,15 +5,12 @@ import static io.gossipdiscovery.network.sites.Fact.links;
 import static io.gossipdiscovery.network.sites.Fact.listed;
 import static io.gossipdiscovery.network.sites.Fact.problems;
 import static io.gossipdiscovery.network.sites.Fact.state;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.RequiresNamespaces;
-
+import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-
-import java.io.IOException;
 
 /**
  * Faults between the sites of {@link Sites#three}. One story, because the start needs nine JVMs.
@@ -38,8 +35,7 @@ class ThreeSitesIT {
 
             assertThat(sites.wrongSuspicions(linked)).isEmpty();
             // The nodes do report suspicions.
-            assertThat(sites.facts().values("eu", Fact.SUSPECTED, linked))
-                    .contains(sites.hosts("eu", 1));
+            assertThat(sites.facts().values("eu", Fact.SUSPECTED, linked)).contains(sites.hosts("eu", 1));
             onlyExportsHaveLeftTheirSites(beginning);
         }
     }
@@ -98,8 +94,7 @@ class ThreeSitesIT {
 
         assertThat(sites.facts().values("eu", listed("ledger--us"), killed)).isEmpty();
         assertThat(sites.facts().values("eu", called("ledger--us"), killed)).isEmpty();
-        assertThat(sites.facts().values("us", called("stock--eu"), killed))
-                .containsOnly(sites.hosts("eu", 3, 4, 5));
+        assertThat(sites.facts().values("us", called("stock--eu"), killed)).containsOnly(sites.hosts("eu", 3, 4, 5));
     }
 
     private void theOtherLinkNodeIsKilledAndANewOneStarts() {

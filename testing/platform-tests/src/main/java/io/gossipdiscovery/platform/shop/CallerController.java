@@ -1,18 +1,17 @@
 package io.gossipdiscovery.platform.shop;
 
-import org.jspecify.annotations.Nullable;
-import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.client.RestClient;
-
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.client.RestClient;
 
 /** The side of the application that calls. It runs one {@link Load} at a time. */
 @RestController
@@ -33,13 +32,12 @@ class CallerController {
         if (load != null) {
             stop();
         }
-        load =
-                new Load(
-                        Map.of(
-                                Route.GOSSIP, loadBalanced.baseUrl("http://" + service).build(),
-                                Route.KEPT_CONNECTIONS, plainClient(control),
-                                Route.NEW_CONNECTIONS, plainClient(control)),
-                        pause);
+        load = new Load(
+                Map.of(
+                        Route.GOSSIP, loadBalanced.baseUrl("http://" + service).build(),
+                        Route.KEPT_CONNECTIONS, plainClient(control),
+                        Route.NEW_CONNECTIONS, plainClient(control)),
+                pause);
     }
 
     /** Returns the number of the next round. */
@@ -79,7 +77,10 @@ class CallerController {
     }
 
     private RestClient plainClient(String authority) {
-        return configurer.configure(RestClient.builder()).baseUrl("http://" + authority).build();
+        return configurer
+                .configure(RestClient.builder())
+                .baseUrl("http://" + authority)
+                .build();
     }
 
     private Load load() {

@@ -1,9 +1,5 @@
 package io.gossipdiscovery.platform.shop;
 
-import org.springframework.core.NestedExceptionUtils;
-import org.springframework.http.HttpMethod;
-import org.springframework.web.client.RestClient;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -13,6 +9,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.http.HttpMethod;
+import org.springframework.web.client.RestClient;
 
 /**
  * Sends the same calls on each route until it is stopped. A round begins on time even if earlier
@@ -49,20 +48,18 @@ final class Load {
 
     private void beginRound() {
         int round = nextRound.getAndIncrement();
-        clients.forEach(
-                (route, client) -> {
-                    for (HttpMethod method : List.of(HttpMethod.GET, HttpMethod.POST)) {
-                        callers.execute(() -> calls.add(call(round, route, client, method)));
-                    }
-                });
+        clients.forEach((route, client) -> {
+            for (HttpMethod method : List.of(HttpMethod.GET, HttpMethod.POST)) {
+                callers.execute(() -> calls.add(call(round, route, client, method)));
+            }
+        });
     }
 
     private static Call call(int round, Route route, RestClient client, HttpMethod method) {
         long start = System.nanoTime();
         try {
             RestClient.RequestBodySpec request =
-                    client.method(method)
-                            .uri("/work?close={close}", route == Route.NEW_CONNECTIONS);
+                    client.method(method).uri("/work?close={close}", route == Route.NEW_CONNECTIONS);
             if (method.equals(HttpMethod.POST)) {
                 request.body("an order");
             }

@@ -3,12 +3,10 @@ package io.gossipdiscovery.platform.shop;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.node.GossipNode;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServer;
 import reactor.netty.http.server.HttpServerRequest;
@@ -33,8 +31,8 @@ class NettyProvider {
     void start(@RequestParam String service, @RequestParam int port) {
         HttpServer.create().port(port).handle(this::work).bindNow();
         GossipDiscovery discovery = node.getObject().discovery();
-        discovery.register(
-                Instance.of(service, provider.hostName, discovery.self().address().host(), port));
+        discovery.register(Instance.of(
+                service, provider.hostName, discovery.self().address().host(), port));
     }
 
     private Mono<Void> work(HttpServerRequest request, HttpServerResponse response) {

@@ -2,10 +2,11 @@ package io.gossipdiscovery.platform.shop;
 
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.spi.StatusOverride;
-
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -20,10 +21,6 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
-
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** The side of the application that is called. */
 @RestController
@@ -55,10 +52,9 @@ class ProviderController {
         }
         this.events = events;
         String url = environment.getProperty("upstream.url");
-        RestClient.Builder builder =
-                environment.getProperty("upstream.balanced", Boolean.class, false)
-                        ? loadBalanced
-                        : configurer.configure(RestClient.builder());
+        RestClient.Builder builder = environment.getProperty("upstream.balanced", Boolean.class, false)
+                ? loadBalanced
+                : configurer.configure(RestClient.builder());
         this.upstream = url == null ? null : builder.clone().baseUrl(url).build();
     }
 
@@ -76,9 +72,7 @@ class ProviderController {
 
     /** Makes the work fail or take longer, while the probes still pass. */
     @GetMapping("/fault")
-    void fault(
-            @RequestParam(defaultValue = "200") int status,
-            @RequestParam(defaultValue = "0") long delay) {
+    void fault(@RequestParam(defaultValue = "200") int status, @RequestParam(defaultValue = "0") long delay) {
         workStatus = status;
         delayMillis = delay;
     }
@@ -92,10 +86,7 @@ class ProviderController {
     /** Answers with the name of the pod or container that has done the work. */
     @RequestMapping("/work")
     String work(
-            @RequestParam boolean close,
-            HttpMethod method,
-            HttpServletRequest request,
-            HttpServletResponse response)
+            @RequestParam boolean close, HttpMethod method, HttpServletRequest request, HttpServletResponse response)
             throws InterruptedException {
         Thread.sleep(WORK.toMillis() + delayMillis);
         protocol = request.getProtocol();
@@ -108,10 +99,7 @@ class ProviderController {
         }
         return upstream == null
                 ? hostName
-                : upstream.method(method)
-                        .uri("/work?close=true")
-                        .retrieve()
-                        .requiredBody(String.class);
+                : upstream.method(method).uri("/work?close=true").retrieve().requiredBody(String.class);
     }
 
     /**

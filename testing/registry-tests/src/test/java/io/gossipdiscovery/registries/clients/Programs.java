@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -49,8 +48,7 @@ public final class Programs {
         }
     }
 
-    public static ChildProcess java(
-            String name, String classPath, Class<?> main, Collection<String> arguments) {
+    public static ChildProcess java(String name, String classPath, Class<?> main, Collection<String> arguments) {
         List<String> all = new ArrayList<>(List.of("-cp", classPath, main.getName()));
         all.addAll(arguments);
         return start(name, ChildProcess.jvm(all));

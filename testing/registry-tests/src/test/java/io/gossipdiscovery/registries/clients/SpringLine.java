@@ -1,7 +1,6 @@
 package io.gossipdiscovery.registries.clients;
 
 import io.gossipdiscovery.processes.ChildProcess;
-
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,14 +3,12 @@ package io.gossipdiscovery.registries.readers;
 import static io.gossipdiscovery.processes.Ports.freePort;
 import static io.gossipdiscovery.registries.readers.Shop.FIRST;
 import static io.gossipdiscovery.registries.readers.Shop.SECOND;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
-
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.answers.PrometheusTargets;
@@ -19,7 +17,12 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.processes.ChildProcess;
 import io.gossipdiscovery.registries.clients.Programs;
-
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,17 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.util.Collection;
-import java.util.List;
-import java.util.Map;
-
 /** Real programs read the bridge by HTTP, with the configurations of the guide. */
 class ConsulClientsTest {
-    static final String TRAEFIK =
-            """
+    static final String TRAEFIK = """
             global:
               checkNewVersion: false
             entryPoints:
@@ -52,8 +47,7 @@ class ConsulClientsTest {
                   address: 127.0.0.1:8500
             """;
 
-    private static final String CONSUL_SD =
-            """
+    private static final String CONSUL_SD = """
             scrape_configs:
               - job_name: services
                 consul_sd_configs:
@@ -63,8 +57,7 @@ class ConsulClientsTest {
                   - {source_labels: [__meta_consul_health], regex: passing, action: keep}
             """;
 
-    private static final String HTTP_SD =
-            """
+    private static final String HTTP_SD = """
             scrape_configs:
               - job_name: services
                 http_sd_configs:
@@ -74,8 +67,7 @@ class ConsulClientsTest {
                   - {source_labels: [__meta_gossip_status], regex: UP, action: keep}
             """;
 
-    private static final String NODE =
-            """
+    private static final String NODE = """
             const Consul = require('consul');
             const consul = new Consul({ host: '127.0.0.1', port: 8500 });
             consul.watch({ method: consul.health.service, options: { service: 'orders', passing: true } })
@@ -85,7 +77,9 @@ class ConsulClientsTest {
 
     private final Shop shop = new Shop();
     private final int port = freePort();
-    @TempDir Path directory;
+
+    @TempDir
+    Path directory;
 
     /** The programs that use blocking queries. */
     enum Client {
@@ -100,12 +94,11 @@ class ConsulClientsTest {
     }
 
     private ChildProcess start(Client client, int consulPort) throws Exception {
-        String text =
-                switch (client) {
-                    case TRAEFIK -> TRAEFIK;
-                    case PROMETHEUS -> CONSUL_SD;
-                    case NPM_CONSUL -> NODE;
-                };
+        String text = switch (client) {
+            case TRAEFIK -> TRAEFIK;
+            case PROMETHEUS -> CONSUL_SD;
+            case NPM_CONSUL -> NODE;
+        };
         String configuration = shop.configure(text.replace("8500", "" + consulPort), port);
         if (client == Client.PROMETHEUS) {
             return prometheus(configuration);
@@ -155,18 +148,17 @@ class ConsulClientsTest {
     }
 
     private List<String> targets() throws Exception {
-        return JsonParser.parseString(Shop.send(port, "GET", "/api/v1/targets", "").body())
+        return JsonParser.parseString(
+                        Shop.send(port, "GET", "/api/v1/targets", "").body())
                 .getAsJsonObject()
                 .getAsJsonObject("data")
                 .getAsJsonArray("activeTargets")
                 .asList()
                 .stream()
-                .map(
-                        it ->
-                                it.getAsJsonObject()
-                                        .getAsJsonObject("labels")
-                                        .get("instance")
-                                        .getAsString())
+                .map(it -> it.getAsJsonObject()
+                        .getAsJsonObject("labels")
+                        .get("instance")
+                        .getAsString())
                 .map(address -> address.replace(":" + shop.port, ""))
                 .toList();
     }
@@ -241,52 +233,40 @@ class ConsulClientsTest {
 
     @Test
     void theTargetsAreThoseOfTheStarter() throws Exception {
-        Map<String, String> actuator =
-                Map.of(
-                        "management.port",
-                        "81",
-                        "management.context-path",
-                        "/admin/",
-                        "management.scheme",
-                        "https",
-                        "zone",
-                        "a",
-                        "a-b",
-                        "c");
+        Map<String, String> actuator = Map.of(
+                "management.port",
+                "81",
+                "management.context-path",
+                "/admin/",
+                "management.scheme",
+                "https",
+                "zone",
+                "a",
+                "a-b",
+                "c");
         shop.start(
                 Instance.of("Stock", "web", FIRST, 80).withVersion("2").withMetadata(actuator),
                 Instance.of("stock-grpc", "grpc", FIRST, 90));
         shop.start(
-                Instance.of("cart", "down", "::1", 80)
-                        .withSecure(true)
-                        .withStatus(InstanceStatus.DOWN),
+                Instance.of("cart", "down", "::1", 80).withSecure(true).withStatus(InstanceStatus.DOWN),
                 Instance.of("basket", "same-port", "::1", 80),
                 Instance.of("job", "no-port", FIRST, 0));
+        shop.node.externalInstances().register(Instance.of("db", "db", FIRST, 5432), ExternalState.BESIDE);
         shop.node
                 .externalInstances()
-                .register(Instance.of("db", "db", FIRST, 5432), ExternalState.BESIDE);
-        shop.node
-                .externalInstances()
-                .register(
-                        Instance.of("old", "old", SECOND, 80).withMetadata(actuator),
-                        ExternalState.ELSEWHERE);
+                .register(Instance.of("old", "old", SECOND, 80).withMetadata(actuator), ExternalState.ELSEWHERE);
         RunningNode crashed = shop.start(Instance.of("ledger", "crashed", "127.0.0.1", 70));
         crashed.close();
         await().atMost(Shop.LIMIT).until(() -> shop.node.catalog().all("ledger").isEmpty());
 
-        JsonElement starter =
-                new Gson()
-                        .toJsonTree(
-                                PrometheusTargets.of(
-                                        shop.node.diagnostics().monitoredInstances(Instant.now())));
+        JsonElement starter = new Gson()
+                .toJsonTree(PrometheusTargets.of(shop.node.diagnostics().monitoredInstances(Instant.now())));
 
         assertThat(starter.getAsJsonArray()).hasSize(4);
         for (Api api : List.of(Api.CONSUL, Api.PROMETHEUS)) {
-            assertThat(
-                            JsonParser.parseString(
-                                            Shop.send(shop.port(api), "GET", "/prometheus", "")
-                                                    .body())
-                                    .getAsJsonArray())
+            assertThat(JsonParser.parseString(Shop.send(shop.port(api), "GET", "/prometheus", "")
+                                    .body())
+                            .getAsJsonArray())
                     .containsExactlyInAnyOrderElementsOf(starter.getAsJsonArray());
         }
     }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.registries.readers;
 
 import static io.gossipdiscovery.processes.Ports.freePort;
 import static io.gossipdiscovery.registries.readers.Shop.FIRST;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -11,14 +10,6 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.processes.ChildProcess;
 import io.gossipdiscovery.registries.clients.Programs;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,11 +18,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Real programs ask the bridge by DNS, with the configurations of the guide. */
 class DnsClientsTest {
-    static final String HAPROXY =
-            """
+    static final String HAPROXY = """
             resolvers gossip
                 nameserver bridge tcp@127.0.0.1:8600
                 accepted_payload_size 65535
@@ -50,11 +46,9 @@ class DnsClientsTest {
             """;
 
     /** As in Consul's own guide for HAProxy. */
-    private static final String HAPROXY_BY_UDP =
-            HAPROXY.replace("tcp@", "").replace("65535", "8192");
+    private static final String HAPROXY_BY_UDP = HAPROXY.replace("tcp@", "").replace("65535", "8192");
 
-    private static final String NGINX_A =
-            """
+    private static final String NGINX_A = """
             resolver 127.0.0.1:8600;
             server {
                 listen 127.0.0.1:8080;
@@ -65,8 +59,7 @@ class DnsClientsTest {
             }
             """;
 
-    private static final String NGINX_SRV =
-            """
+    private static final String NGINX_SRV = """
             resolver 127.0.0.1:8600 valid=1s;
             upstream orders {
                 zone orders 1m;
@@ -80,8 +73,7 @@ class DnsClientsTest {
             }
             """;
 
-    private static final String NGINX_MAIN =
-            """
+    private static final String NGINX_MAIN = """
             user %s; daemon off; pid nginx.pid; error_log stderr warn; events {}
             http { access_log off; client_body_temp_path t; proxy_temp_path t; fastcgi_temp_path t;
             uwsgi_temp_path t; scgi_temp_path t; %s }
@@ -89,7 +81,9 @@ class DnsClientsTest {
 
     private final Shop shop = new Shop();
     private final int port = freePort();
-    @TempDir Path directory;
+
+    @TempDir
+    Path directory;
 
     enum Proxy {
         HAPROXY,
@@ -106,16 +100,14 @@ class DnsClientsTest {
     private ChildProcess start(Proxy proxy) throws Exception {
         return switch (proxy) {
             case HAPROXY -> Programs.start(directory, "haproxy", "-db", "-f", write(HAPROXY));
-            case HAPROXY_BY_UDP ->
-                    Programs.start(directory, "haproxy", "-db", "-f", write(HAPROXY_BY_UDP));
+            case HAPROXY_BY_UDP -> Programs.start(directory, "haproxy", "-db", "-f", write(HAPROXY_BY_UDP));
             case NGINX_A -> nginx(NGINX_A, "1.22.0");
             case NGINX_SRV -> nginx(NGINX_SRV, "1.27.3");
         };
     }
 
     private String write(String configuration) throws Exception {
-        return Files.writeString(
-                        directory.resolve("proxy.conf"), shop.configure(configuration, port))
+        return Files.writeString(directory.resolve("proxy.conf"), shop.configure(configuration, port))
                 .toString();
     }
 
@@ -126,8 +118,7 @@ class DnsClientsTest {
             Path nginx = Path.of(folder, "nginx").toAbsolutePath();
             if (Files.isExecutable(nginx)) {
                 String version =
-                        Programs.run(directory, nginx.toString(), "-v")
-                                .replaceAll("(?s).*nginx/([\\d.]+).*", "$1");
+                        Programs.run(directory, nginx.toString(), "-v").replaceAll("(?s).*nginx/([\\d.]+).*", "$1");
                 byVersion.put(version, nginx.toString());
             }
         }
@@ -173,13 +164,10 @@ class DnsClientsTest {
         Set<String> hosts = shop.registerMany();
         try (ChildProcess program = start(proxy)) {
             Set<String> called = new HashSet<>();
-            await().atMost(Shop.LIMIT)
-                    .ignoreExceptions()
-                    .untilAsserted(
-                            () -> {
-                                called.addAll(Shop.call(port, 400));
-                                assertThat(called).containsAll(hosts);
-                            });
+            await().atMost(Shop.LIMIT).ignoreExceptions().untilAsserted(() -> {
+                called.addAll(Shop.call(port, 400));
+                assertThat(called).containsAll(hosts);
+            });
 
             assertThat(Shop.call(port, 400)).isSubsetOf(hosts);
             shop.assertNothingRefused();
@@ -202,9 +190,7 @@ class DnsClientsTest {
     }
 
     private List<String> dig(String... query) throws Exception {
-        List<String> command =
-                new ArrayList<>(
-                        List.of("dig", "@127.0.0.1", "-p", "" + shop.port(Api.DNS), "+short"));
+        List<String> command = new ArrayList<>(List.of("dig", "@127.0.0.1", "-p", "" + shop.port(Api.DNS), "+short"));
         command.addAll(List.of(query));
         return Programs.run(directory, command.toArray(String[]::new))
                 .lines()

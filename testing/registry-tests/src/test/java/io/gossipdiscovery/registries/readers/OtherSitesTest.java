@@ -3,7 +3,6 @@ package io.gossipdiscovery.registries.readers;
 import static io.gossipdiscovery.processes.Ports.freePort;
 import static io.gossipdiscovery.registries.readers.Shop.FIRST;
 import static io.gossipdiscovery.registries.readers.Shop.SECOND;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,13 +14,6 @@ import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.processes.ChildProcess;
 import io.gossipdiscovery.registries.clients.Programs;
 import io.gossipdiscovery.registries.clients.SpringLine;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -33,12 +25,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Real clients read a bridge in the site eu. {@link Shop#SECOND} runs in us. */
 @Tag("release")
 class OtherSitesTest {
-    private static final String PROMETHEUS =
-            """
+    private static final String PROMETHEUS = """
             scrape_configs:
               - job_name: services
                 consul_sd_configs:
@@ -49,26 +45,19 @@ class OtherSitesTest {
 
     private final Shop shop = new Shop();
     private final int port = freePort();
-    @TempDir Path directory;
+
+    @TempDir
+    Path directory;
 
     @BeforeEach
     void link() {
         shop.node
                 .externalInstances()
-                .announce(
-                        new SiteLink(
-                                "eu",
-                                "us",
-                                0,
-                                SiteLink.State.LINKED,
-                                Instant.EPOCH,
-                                Duration.ZERO,
-                                ""));
-        Instance far =
-                shop.serve(SECOND)
-                        .withService("orders")
-                        .withMetadata(Map.of())
-                        .withRemote(new Instance.Remote("us", true, true, 0));
+                .announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, ""));
+        Instance far = shop.serve(SECOND)
+                .withService("orders")
+                .withMetadata(Map.of())
+                .withRemote(new Instance.Remote("us", true, true, 0));
         shop.node.externalInstances().register(far, ExternalState.ELSEWHERE);
         await().atMost(Shop.LIMIT)
                 .until(() -> shop.node.select("orders--us").instances().contains(far));
@@ -92,8 +81,7 @@ class OtherSitesTest {
     @Test
     void traefikFailsOverWithTheRuleOfTheLocalInstances() throws Exception {
         try (ChildProcess traefik =
-                Programs.start(
-                        directory, "traefik", "--configfile=" + write(ConsulClientsTest.TRAEFIK))) {
+                Programs.start(directory, "traefik", "--configfile=" + write(ConsulClientsTest.TRAEFIK))) {
             assertFailsOverAndComesBack(() -> Shop.call(port, 10));
             assertThat(traefik.output()).doesNotContain("ERR");
         }
@@ -111,13 +99,12 @@ class OtherSitesTest {
     @Test
     void prometheusWithItsDatacenterScrapesNoOtherSite() throws Exception {
         shop.start(shop.serve(FIRST));
-        try (ChildProcess prometheus =
-                Programs.start(
-                        directory,
-                        "prometheus",
-                        "--config.file=" + write(PROMETHEUS),
-                        "--storage.tsdb.path=data",
-                        "--web.listen-address=127.0.0.1:" + port)) {
+        try (ChildProcess prometheus = Programs.start(
+                directory,
+                "prometheus",
+                "--config.file=" + write(PROMETHEUS),
+                "--storage.tsdb.path=data",
+                "--web.listen-address=127.0.0.1:" + port)) {
             await().atMost(Shop.LIMIT)
                     .ignoreExceptions()
                     .until(() -> get("/api/v1/targets").contains(FIRST));
@@ -129,14 +116,13 @@ class OtherSitesTest {
 
     @Test
     void springsConsulClientCallsByNameAndFailsOver() throws Exception {
-        try (ChildProcess application =
-                SpringLine.BOOT_4.start(
-                        "cart",
-                        port,
-                        List.of(
-                                "spring.cloud.consul.host=127.0.0.1",
-                                "spring.cloud.consul.port=" + shop.port(Api.CONSUL),
-                                "spring.cloud.consul.discovery.register=false"))) {
+        try (ChildProcess application = SpringLine.BOOT_4.start(
+                "cart",
+                port,
+                List.of(
+                        "spring.cloud.consul.host=127.0.0.1",
+                        "spring.cloud.consul.port=" + shop.port(Api.CONSUL),
+                        "spring.cloud.consul.discovery.register=false"))) {
             Shop.assertSees(() -> instances("orders--us"), "by name", SECOND);
             get("/call/orders--us");
             assertFailsOverAndComesBack(() -> instances("orders"));
@@ -145,7 +131,10 @@ class OtherSitesTest {
     }
 
     private List<String> instances(String service) throws Exception {
-        return get("/instances/" + service).lines().map(it -> URI.create(it).getHost()).toList();
+        return get("/instances/" + service)
+                .lines()
+                .map(it -> URI.create(it).getHost())
+                .toList();
     }
 
     private String get(String path) throws Exception {
@@ -155,21 +144,13 @@ class OtherSitesTest {
     }
 
     private List<String> dig(String name) throws Exception {
-        return Programs.run(
-                        directory,
-                        "dig",
-                        "@127.0.0.1",
-                        "-p",
-                        "" + shop.port(Api.DNS),
-                        "+short",
-                        name)
+        return Programs.run(directory, "dig", "@127.0.0.1", "-p", "" + shop.port(Api.DNS), "+short", name)
                 .lines()
                 .toList();
     }
 
     private String write(String configuration) throws IOException {
-        return Files.writeString(
-                        directory.resolve("client.yml"), shop.configure(configuration, port))
+        return Files.writeString(directory.resolve("client.yml"), shop.configure(configuration, port))
                 .toString();
     }
 }

@@ -1,34 +1,29 @@
 package io.gossipdiscovery.registries.readers;
 
 import static io.gossipdiscovery.processes.Ports.freePort;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
-
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.processes.ChildProcess;
 import io.gossipdiscovery.registries.clients.Programs;
-
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.net.http.HttpResponse;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-
 /** Sends the same requests to a real Consul and to the bridge, which have the same instance. */
 class SameAsConsulTest {
-    private static final String REGISTRATION =
-            """
+    private static final String REGISTRATION = """
             {"ID": "a", "Name": "orders", "Address": "127.0.0.2", "Port": 80, "Tags": ["new"],
              "Meta": {"zone": "eu", "version": "2", "secure": "false"},
              "Check": {"TTL": "1h", "Status": "passing"}}""";
@@ -39,39 +34,33 @@ class SameAsConsulTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        consul =
-                Programs.start(
-                        directory,
-                        "consul",
-                        "agent",
-                        "-dev",
-                        "-bind=127.0.0.1",
-                        "-dns-port=-1",
-                        "-grpc-port=-1",
-                        "-serf-wan-port=-1",
-                        "-http-port=" + PORT,
-                        "-server-port=" + freePort(),
-                        "-serf-lan-port=" + freePort(),
-                        "-hcl=disable_update_check=true");
+        consul = Programs.start(
+                directory,
+                "consul",
+                "agent",
+                "-dev",
+                "-bind=127.0.0.1",
+                "-dns-port=-1",
+                "-grpc-port=-1",
+                "-serf-wan-port=-1",
+                "-http-port=" + PORT,
+                "-server-port=" + freePort(),
+                "-serf-lan-port=" + freePort(),
+                "-hcl=disable_update_check=true");
         shop = new Shop();
-        shop.start(
-                Instance.of("orders", "a", "127.0.0.2", 80)
-                        .withVersion("2")
-                        .withMetadata(Map.of("zone", "eu", "tag.0", "new")));
+        shop.start(Instance.of("orders", "a", "127.0.0.2", 80)
+                .withVersion("2")
+                .withMetadata(Map.of("zone", "eu", "tag.0", "new")));
         await().atMost(Shop.LIMIT)
                 .ignoreExceptions()
-                .until(
-                        () ->
-                                Shop.send(PORT, "PUT", "/v1/agent/service/register", REGISTRATION)
-                                                .statusCode()
-                                        == 200);
+                .until(() -> Shop.send(PORT, "PUT", "/v1/agent/service/register", REGISTRATION)
+                                .statusCode()
+                        == 200);
         await().atMost(Shop.LIMIT)
                 .ignoreExceptions()
-                .until(
-                        () ->
-                                Shop.send(PORT, "GET", "/v1/health/state/passing", "")
-                                        .body()
-                                        .contains("service:a"));
+                .until(() -> Shop.send(PORT, "GET", "/v1/health/state/passing", "")
+                        .body()
+                        .contains("service:a"));
     }
 
     @AfterAll
@@ -134,20 +123,17 @@ class SameAsConsulTest {
         Set<String> all = new TreeSet<>();
         if (json.isJsonObject()) {
             all.add(path + " object");
-            json.getAsJsonObject()
-                    .asMap()
-                    .forEach((name, it) -> all.addAll(fields(path + "." + name, it)));
+            json.getAsJsonObject().asMap().forEach((name, it) -> all.addAll(fields(path + "." + name, it)));
         } else if (json.isJsonArray()) {
             all.add(path + " array");
             json.getAsJsonArray().forEach(it -> all.addAll(fields(path + "[]", it)));
         } else {
-            all.add(
-                    path
-                            + " "
-                            + json.toString()
-                                    .replaceAll("^\".*", "text")
-                                    .replaceAll("^\\d+$", "number")
-                                    .replaceAll("true|false", "boolean"));
+            all.add(path
+                    + " "
+                    + json.toString()
+                            .replaceAll("^\".*", "text")
+                            .replaceAll("^\\d+$", "number")
+                            .replaceAll("true|false", "boolean"));
         }
         return all;
     }
@@ -155,15 +141,11 @@ class SameAsConsulTest {
     /** Returns Consul's headers, except those about its servers and ACLs, which we do not have. */
     private static Set<String> headers(HttpResponse<String> response) {
         Set<String> all = new TreeSet<>();
-        response.headers()
-                .map()
-                .forEach(
-                        (name, values) -> {
-                            if (name.matches(
-                                    "content-type|x-consul-(?!effective|default|query).*")) {
-                                all.add(name + values.toString().replaceAll("\\d+", "number"));
-                            }
-                        });
+        response.headers().map().forEach((name, values) -> {
+            if (name.matches("content-type|x-consul-(?!effective|default|query).*")) {
+                all.add(name + values.toString().replaceAll("\\d+", "number"));
+            }
+        });
         return all;
     }
 }

@@ -1,13 +1,11 @@
 package io.gossipdiscovery.registries.readers;
 
 import static io.gossipdiscovery.processes.Ports.freePort;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.sun.net.httpserver.HttpServer;
-
 import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
@@ -15,7 +13,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -50,14 +47,13 @@ final class Shop implements AutoCloseable {
     private final NodeConfig config =
             NodeConfig.local().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0);
     final RunningNode node = RunningNode.start(config);
-    private final Bridge bridge =
-            Bridge.start(
-                    node,
-                    BridgeConfig.create()
-                            .withPort(Api.CONSUL, "0")
-                            .withPort(Api.DNS, "0")
-                            .withPort(Api.PROMETHEUS, "0"),
-                    Map::of);
+    private final Bridge bridge = Bridge.start(
+            node,
+            BridgeConfig.create()
+                    .withPort(Api.CONSUL, "0")
+                    .withPort(Api.DNS, "0")
+                    .withPort(Api.PROMETHEUS, "0"),
+            Map::of);
     private final List<RunningNode> nodes = new ArrayList<>(List.of(node));
     private final Map<String, HttpServer> servers = new HashMap<>();
 
@@ -74,18 +70,17 @@ final class Shop implements AutoCloseable {
 
     /** Returns a configuration of the guide, with the ports of this test in place of the usual. */
     String configure(String text, int proxyPort) {
-        Map<String, Integer> ports =
-                Map.of(
-                        "8500",
-                        port(Api.CONSUL),
-                        "8600",
-                        port(Api.DNS),
-                        "8700",
-                        port(Api.PROMETHEUS),
-                        "8000",
-                        port,
-                        "8080",
-                        proxyPort);
+        Map<String, Integer> ports = Map.of(
+                "8500",
+                port(Api.CONSUL),
+                "8600",
+                port(Api.DNS),
+                "8700",
+                port(Api.PROMETHEUS),
+                "8000",
+                port,
+                "8080",
+                proxyPort);
         return Pattern.compile("\\b8[05678][08]0\\b")
                 .matcher(text)
                 .replaceAll(it -> ports.get(it.group()).toString());
@@ -96,13 +91,11 @@ final class Shop implements AutoCloseable {
         if (!servers.containsKey(host)) {
             try {
                 HttpServer server = HttpServer.create(new InetSocketAddress(host, port), 0);
-                server.createContext(
-                        "/",
-                        call -> {
-                            call.getResponseHeaders().set("Instance", host);
-                            call.sendResponseHeaders(200, -1);
-                            call.close();
-                        });
+                server.createContext("/", call -> {
+                    call.getResponseHeaders().set("Instance", host);
+                    call.sendResponseHeaders(200, -1);
+                    call.close();
+                });
                 server.start();
                 servers.put(host, server);
             } catch (IOException e) {
@@ -111,12 +104,8 @@ final class Shop implements AutoCloseable {
         }
         // The ids are equal, which must not make a client merge the instances.
         return Instance.of("orders", "orders", host, port)
-                .withMetadata(
-                        Map.of(
-                                "tag.0",
-                                "traefik.enable=true",
-                                "tag.1",
-                                "traefik.http.routers.orders.rule=PathPrefix(`/`)"));
+                .withMetadata(Map.of(
+                        "tag.0", "traefik.enable=true", "tag.1", "traefik.http.routers.orders.rule=PathPrefix(`/`)"));
     }
 
     /** Ends a node and the web server of its host without a word to the other nodes. */
@@ -127,7 +116,8 @@ final class Shop implements AutoCloseable {
 
     /** Starts a node with these instances. */
     RunningNode start(Instance... instances) {
-        RunningNode member = RunningNode.start(config.seeds(node.self().address().toString()));
+        RunningNode member =
+                RunningNode.start(config.seeds(node.self().address().toString()));
         nodes.add(member);
         member.replace(List.of(), List.of(instances));
         await().atMost(LIMIT).until(() -> List.of(instances).stream().allMatch(this::isListed));
@@ -142,8 +132,7 @@ final class Shop implements AutoCloseable {
     /** Registers 200 instances, and returns their hosts. */
     Set<String> registerMany() {
         for (int i = 1; i <= 200; i++) {
-            node.externalInstances()
-                    .register(serve("127.0.1." + i).withId("i" + i), ExternalState.ELSEWHERE);
+            node.externalInstances().register(serve("127.0.1." + i).withId("i" + i), ExternalState.ELSEWHERE);
         }
         await().atMost(LIMIT).until(() -> node.select("orders").instances().size() == 200);
         return Set.copyOf(servers.keySet());
@@ -164,13 +153,11 @@ final class Shop implements AutoCloseable {
         assertSees(hostsOfClient, "after the stop and the restart", FIRST, SECOND);
     }
 
-    static void assertSees(
-            Callable<Collection<String>> hostsOfClient, String when, String... hosts) {
+    static void assertSees(Callable<Collection<String>> hostsOfClient, String when, String... hosts) {
         await(when)
                 .atMost(LIMIT)
                 .ignoreExceptions()
-                .untilAsserted(
-                        () -> assertThat(hostsOfClient.call()).containsExactlyInAnyOrder(hosts));
+                .untilAsserted(() -> assertThat(hostsOfClient.call()).containsExactlyInAnyOrder(hosts));
     }
 
     /** Calls a proxy, and returns the hosts that have answered and the statuses of failures. */
@@ -178,16 +165,12 @@ final class Shop implements AutoCloseable {
         Set<String> hosts = new HashSet<>();
         for (int i = 0; i < times; i++) {
             HttpResponse<String> answer = send(proxyPort, "GET", "/", "");
-            hosts.add(
-                    answer.headers()
-                            .firstValue("Instance")
-                            .orElse("status " + answer.statusCode()));
+            hosts.add(answer.headers().firstValue("Instance").orElse("status " + answer.statusCode()));
         }
         return hosts;
     }
 
-    static HttpResponse<String> send(int port, String method, String path, String body)
-            throws Exception {
+    static HttpResponse<String> send(int port, String method, String path, String body) throws Exception {
         return HTTP.send(
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                         .method(method, HttpRequest.BodyPublishers.ofString(body))

@@ -3,7 +3,6 @@ package io.gossipdiscovery.sim.history;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -43,8 +42,7 @@ public final class EventHistory {
         }
         String problem = receiver.receives(publisher, event);
         if (!problem.isEmpty()) {
-            throw new IllegalStateException(
-                    "Event " + event.number() + " of " + event.publisher() + " " + problem);
+            throw new IllegalStateException("Event " + event.number() + " of " + event.publisher() + " " + problem);
         }
     }
 
@@ -68,8 +66,7 @@ public final class EventHistory {
 
     /** A process that leaves was told that these members have not confirmed its events. */
     public void unconfirmed(ProcessEvents publisher, List<NodeId> members) {
-        publisher.unconfirmedAtLeave =
-                members.stream().map(this::process).collect(Collectors.toSet());
+        publisher.unconfirmedAtLeave = members.stream().map(this::process).collect(Collectors.toSet());
     }
 
     /**

@@ -3,11 +3,9 @@ package io.gossipdiscovery.sim.history;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** What one generation of a node really did. What other nodes think of it is compared with this. */
 public final class Generation {
@@ -48,12 +46,10 @@ public final class Generation {
     /** The node changed what it says about itself. */
     public void changed(Member self) {
         incarnation = Math.max(incarnation, self.incarnation());
-        self.metadata()
-                .ifPresent(
-                        now -> {
-                            metadata.putIfAbsent(now.version(), now);
-                            metadataVersion = Math.max(metadataVersion, now.version());
-                        });
+        self.metadata().ifPresent(now -> {
+            metadata.putIfAbsent(now.version(), now);
+            metadataVersion = Math.max(metadataVersion, now.version());
+        });
     }
 
     /** The node refuted a suspicion. */

@@ -1,11 +1,9 @@
 package io.gossipdiscovery.sim.history;
 
 import io.gossipdiscovery.model.NodeId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** All generations of all nodes, in the order in which they started. */
 public final class GenerationHistory {

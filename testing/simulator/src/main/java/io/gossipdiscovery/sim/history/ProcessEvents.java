@@ -2,9 +2,6 @@ package io.gossipdiscovery.sim.history;
 
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.UserEvent;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** The events that one process has published, received or lost. */
 public final class ProcessEvents {
@@ -31,7 +29,8 @@ public final class ProcessEvents {
     final Set<ProcessEvents> deadAtLeave = new HashSet<>();
 
     /** The processes of which this one was told that they may lack its events, or null. */
-    @Nullable Set<ProcessEvents> unconfirmedAtLeave;
+    @Nullable
+    Set<ProcessEvents> unconfirmedAtLeave;
 
     private int receivedCount;
 
@@ -91,16 +90,10 @@ public final class ProcessEvents {
         return publisher.published.entrySet().stream()
                 .filter(event -> event.getValue() > startNanos)
                 .filter(event -> !has(publisher, event.getKey()))
-                .filter(
-                        event ->
-                                losses.stream()
-                                        .noneMatch(
-                                                loss ->
-                                                        loss.covers(publisher, event.getKey())
-                                                                || loss.coversAllSince(
-                                                                        event.getValue())
-                                                                || loss.hidesReport(
-                                                                        event.getValue())))
+                .filter(event -> losses.stream()
+                        .noneMatch(loss -> loss.covers(publisher, event.getKey())
+                                || loss.coversAllSince(event.getValue())
+                                || loss.hidesReport(event.getValue())))
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -125,10 +118,9 @@ public final class ProcessEvents {
          * has used them to report the end of other publishers.
          */
         private boolean hidesReport(long sinceNanos) {
-            int events = publisher.published.subMap(range.from(), range.to() + 1).size();
-            return !range.concernsAllPublishers()
-                    && atNanos > sinceNanos
-                    && events < range.to() - range.from() + 1;
+            int events =
+                    publisher.published.subMap(range.from(), range.to() + 1).size();
+            return !range.concernsAllPublishers() && atNanos > sinceNanos && events < range.to() - range.from() + 1;
         }
     }
 }

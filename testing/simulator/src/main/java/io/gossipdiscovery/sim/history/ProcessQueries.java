@@ -1,7 +1,6 @@
 package io.gossipdiscovery.sim.history;
 
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.HashSet;
 import java.util.Set;
 

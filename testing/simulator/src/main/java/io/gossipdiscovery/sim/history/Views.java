@@ -2,7 +2,6 @@ package io.gossipdiscovery.sim.history;
 
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,9 +56,7 @@ public final class Views {
     }
 
     public static long rank(@Nullable Member member) {
-        return member == null
-                ? UNKNOWN
-                : rank(member.id().generation(), member.incarnation(), member.status());
+        return member == null ? UNKNOWN : rank(member.id().generation(), member.incarnation(), member.status());
     }
 
     public static long rank(long generation, long incarnation, MemberStatus status) {
@@ -67,7 +64,9 @@ public final class Views {
     }
 
     public static int metadataVersion(@Nullable Member member) {
-        return member == null ? 0 : member.metadata().map(known -> (int) known.version()).orElse(0);
+        return member == null
+                ? 0
+                : member.metadata().map(known -> (int) known.version()).orElse(0);
     }
 
     /** Returns the status in a rank, or null if the member is unknown. */
@@ -79,10 +78,6 @@ public final class Views {
     public static String text(long rank) {
         return rank == UNKNOWN
                 ? "unknown"
-                : status(rank)
-                        + " i"
-                        + (rank >>> 2 & MAX_INCARNATION)
-                        + " g"
-                        + (rank >>> INCARNATION_BITS + 2);
+                : status(rank) + " i" + (rank >>> 2 & MAX_INCARNATION) + " g" + (rank >>> INCARNATION_BITS + 2);
     }
 }

@@ -1,13 +1,13 @@
 package io.gossipdiscovery.sim.network;
 
 import io.gossipdiscovery.model.Address;
-
 import org.jspecify.annotations.Nullable;
 
 /** A machine in the network, with or without a running process. */
 public interface Host {
     /** The latest process, to tell it from earlier ones. Null before the first start. */
-    @Nullable Object process();
+    @Nullable
+    Object process();
 
     /** Whether a process is there, even if it is paused. */
     boolean isAlive();

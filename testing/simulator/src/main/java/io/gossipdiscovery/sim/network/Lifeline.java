@@ -9,4 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param toProcess null if no process was there
  */
 public record Lifeline(
-        int from, @Nullable Object fromProcess, int to, @Nullable Object toProcess) {}
+        int from,
+        @Nullable Object fromProcess,
+        int to,
+        @Nullable Object toProcess) {}

@@ -3,12 +3,10 @@ package io.gossipdiscovery.sim.network;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.sim.runtime.SimLoop;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All open lifelines. The machine at the other end closes them when its process ends. If the link
@@ -43,7 +41,8 @@ public final class Lifelines {
         if (to == SimAddresses.UNKNOWN) {
             return;
         }
-        Lifeline line = new Lifeline(from, hosts.get(from).process(), to, hosts.get(to).process());
+        Lifeline line =
+                new Lifeline(from, hosts.get(from).process(), to, hosts.get(to).process());
         byLink.put(link(from, to), line);
         boolean isConnectable = network.isConnectable(from, to);
         if (isConnectable && network.isRefused(from, to)) {
@@ -86,13 +85,11 @@ public final class Lifelines {
     }
 
     private void breakIn(Lifeline line, long delayNanos) {
-        loop.in(
-                delayNanos,
-                () -> {
-                    if (line.equals(find(line))) {
-                        hosts.get(line.from()).lifelineBroken(line);
-                    }
-                });
+        loop.in(delayNanos, () -> {
+            if (line.equals(find(line))) {
+                hosts.get(line.from()).lifelineBroken(line);
+            }
+        });
     }
 
     private @Nullable Lifeline find(Lifeline line) {

@@ -17,20 +17,12 @@ import java.time.Duration;
  * @param corruption share of UDP packets that arrive damaged
  */
 public record LinkQuality(
-        long minDelayNanos,
-        long maxDelayNanos,
-        double loss,
-        double duplication,
-        double straggling,
-        double corruption) {
+        long minDelayNanos, long maxDelayNanos, double loss, double duplication, double straggling, double corruption) {
 
     public LinkQuality {
         if (minDelayNanos < 1 || maxDelayNanos < minDelayNanos) {
             throw new IllegalArgumentException(
-                    "delays must be positive and in order, but are "
-                            + minDelayNanos
-                            + ", "
-                            + maxDelayNanos);
+                    "delays must be positive and in order, but are " + minDelayNanos + ", " + maxDelayNanos);
         }
         checkShare("loss", loss);
         checkShare("duplication", duplication);
@@ -44,28 +36,23 @@ public record LinkQuality(
     }
 
     public LinkQuality withDelay(Duration min, Duration max) {
-        return new LinkQuality(
-                min.toNanos(), max.toNanos(), loss, duplication, straggling, corruption);
+        return new LinkQuality(min.toNanos(), max.toNanos(), loss, duplication, straggling, corruption);
     }
 
     public LinkQuality withLoss(double loss) {
-        return new LinkQuality(
-                minDelayNanos, maxDelayNanos, loss, duplication, straggling, corruption);
+        return new LinkQuality(minDelayNanos, maxDelayNanos, loss, duplication, straggling, corruption);
     }
 
     public LinkQuality withDuplication(double duplication) {
-        return new LinkQuality(
-                minDelayNanos, maxDelayNanos, loss, duplication, straggling, corruption);
+        return new LinkQuality(minDelayNanos, maxDelayNanos, loss, duplication, straggling, corruption);
     }
 
     public LinkQuality withStragglers(double straggling) {
-        return new LinkQuality(
-                minDelayNanos, maxDelayNanos, loss, duplication, straggling, corruption);
+        return new LinkQuality(minDelayNanos, maxDelayNanos, loss, duplication, straggling, corruption);
     }
 
     public LinkQuality withCorruption(double corruption) {
-        return new LinkQuality(
-                minDelayNanos, maxDelayNanos, loss, duplication, straggling, corruption);
+        return new LinkQuality(minDelayNanos, maxDelayNanos, loss, duplication, straggling, corruption);
     }
 
     private static void checkShare(String name, double share) {

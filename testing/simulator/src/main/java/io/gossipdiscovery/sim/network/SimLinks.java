@@ -1,7 +1,6 @@
 package io.gossipdiscovery.sim.network;
 
 import io.gossipdiscovery.internal.swim.message.TransportKind;
-
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;

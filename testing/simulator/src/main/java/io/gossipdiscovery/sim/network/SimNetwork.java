@@ -5,7 +5,6 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.sim.runtime.SimLoop;
 import io.gossipdiscovery.sim.trace.Trace;
-
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -42,11 +41,7 @@ public final class SimNetwork {
 
     /** Creates a network. The list of hosts may be filled later. */
     public SimNetwork(
-            SimLoop loop,
-            Trace trace,
-            SplittableRandom random,
-            LinkQuality quality,
-            List<? extends Host> hosts) {
+            SimLoop loop, Trace trace, SplittableRandom random, LinkQuality quality, List<? extends Host> hosts) {
         this.loop = loop;
         this.trace = trace;
         this.random = random;
@@ -169,8 +164,7 @@ public final class SimNetwork {
                 && !filtered.get(one)
                 && !filtered.get(other)
                 && withOtherKey.get(one) == withOtherKey.get(other)
-                && (links.isOpen(TransportKind.UDP, one, other)
-                        || links.isOpen(TransportKind.TCP, one, other));
+                && (links.isOpen(TransportKind.UDP, one, other) || links.isOpen(TransportKind.TCP, one, other));
     }
 
     /** Whether a node can reach the machine of another one by TCP. */
@@ -197,8 +191,7 @@ public final class SimNetwork {
         boolean isNatReply = isUdp && repliedTo != SimAddresses.UNKNOWN;
         int to = isNatReply ? repliedTo : SimAddresses.node(address, hosts.size());
         int bytes = content.remaining();
-        sent[from] =
-                sent[from].plus(isUdp ? new Traffic(1, bytes, 0, 0) : new Traffic(0, 0, 1, bytes));
+        sent[from] = sent[from].plus(isUdp ? new Traffic(1, bytes, 0, 0) : new Traffic(0, 0, 1, bytes));
         if (to == SimAddresses.UNKNOWN
                 || behindNat.get(to) && !isNatReply
                 || filtered.get(to)
@@ -226,8 +219,7 @@ public final class SimNetwork {
             if (happens(link.straggling())) {
                 delayNanos += random.nextLong(MAX_STRAGGLING_NANOS + 1);
             }
-            SimPacket copy =
-                    new SimPacket(packet.from(), packet.to(), packet.transport(), packet.content());
+            SimPacket copy = new SimPacket(packet.from(), packet.to(), packet.transport(), packet.content());
             if (happens(link.corruption())) {
                 damage.damage(copy.content());
             }
@@ -248,9 +240,7 @@ public final class SimNetwork {
         if (isRefused(from, to)) {
             if (isAnswered) {
                 Object process = hosts.get(from).process();
-                loop.in(
-                        requestNanos + replyNanos,
-                        () -> hosts.get(from).tcpRefused(process, SimAddresses.of(to)));
+                loop.in(requestNanos + replyNanos, () -> hosts.get(from).tcpRefused(process, SimAddresses.of(to)));
             }
             return;
         }
@@ -281,19 +271,16 @@ public final class SimNetwork {
         int from = packet.from();
         int to = packet.to();
         boolean isTcp = packet.transport() == TransportKind.TCP;
-        boolean isTaken =
-                (!isTcp || links.isOpen(TransportKind.TCP, from, to))
-                        && (withOtherKey.get(from) == withOtherKey.get(to)
-                                ? hosts.get(to).receive(packet)
-                                : hosts.get(to).isAlive());
+        boolean isTaken = (!isTcp || links.isOpen(TransportKind.TCP, from, to))
+                && (withOtherKey.get(from) == withOtherKey.get(to)
+                        ? hosts.get(to).receive(packet)
+                        : hosts.get(to).isAlive());
         if (!isTaken) {
             trace.packet("lost", from, to, packet.transport(), packet.content());
         } else if (isTcp) {
             // The machine of the receiver accepts the connection, whatever its process does.
             Object process = hosts.get(from).process();
-            loop.in(
-                    delay(to, from),
-                    () -> hosts.get(from).tcpAccepted(process, SimAddresses.of(to)));
+            loop.in(delay(to, from), () -> hosts.get(from).tcpAccepted(process, SimAddresses.of(to)));
         }
     }
 

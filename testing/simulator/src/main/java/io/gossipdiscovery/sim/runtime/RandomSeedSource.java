@@ -1,13 +1,12 @@
 package io.gossipdiscovery.sim.runtime;
 
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.ArgumentsProvider;
 import org.junit.jupiter.params.support.AnnotationConsumer;
 import org.junit.jupiter.params.support.ParameterDeclarations;
-
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /** The seeds of {@link RandomSeeds}: consecutive numbers, by default from 1. */
 final class RandomSeedSource implements ArgumentsProvider, AnnotationConsumer<RandomSeeds> {
@@ -26,19 +25,14 @@ final class RandomSeedSource implements ArgumentsProvider, AnnotationConsumer<Ra
     }
 
     @Override
-    public Stream<? extends Arguments> provideArguments(
-            ParameterDeclarations parameters, ExtensionContext context) {
+    public Stream<? extends Arguments> provideArguments(ParameterDeclarations parameters, ExtensionContext context) {
         Long single = Long.getLong(SINGLE_SEED);
-        LongStream seeds =
-                single != null
-                        ? LongStream.of(single)
-                        : seeds(annotation, Long.getLong(FIRST_SEED, 1));
+        LongStream seeds = single != null ? LongStream.of(single) : seeds(annotation, Long.getLong(FIRST_SEED, 1));
         return seeds.mapToObj(Arguments::of);
     }
 
     static LongStream seeds(RandomSeeds annotation, long first) {
-        int count =
-                Integer.getInteger(annotation.countProperty(), SeedCount.of(annotation.value()));
+        int count = Integer.getInteger(annotation.countProperty(), SeedCount.of(annotation.value()));
         return LongStream.range(first, first + count);
     }
 }

@@ -1,12 +1,11 @@
 package io.gossipdiscovery.sim.runtime;
 
+import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.opentest4j.TestAbortedException;
-
-import java.lang.reflect.Method;
 
 /**
  * Adds the command that repeats a failure to its message, because Maven's summary shows only the
@@ -15,9 +14,7 @@ import java.lang.reflect.Method;
 final class RepeatCommand implements InvocationInterceptor {
     @Override
     public void interceptTestTemplateMethod(
-            Invocation<@Nullable Void> invocation,
-            ReflectiveInvocationContext<Method> call,
-            ExtensionContext context)
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context)
             throws Throwable {
         try {
             invocation.proceed();

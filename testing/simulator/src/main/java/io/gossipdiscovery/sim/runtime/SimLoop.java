@@ -89,8 +89,7 @@ public final class SimLoop {
         int hole = 0;
         for (int child = 1; child < last; child = 2 * hole + 1) {
             int right = child + 1;
-            int smaller =
-                    right < last && isBefore(right, times[child], sequences[child]) ? right : child;
+            int smaller = right < last && isBefore(right, times[child], sequences[child]) ? right : child;
             if (!isBefore(smaller, time, sequence)) {
                 break;
             }

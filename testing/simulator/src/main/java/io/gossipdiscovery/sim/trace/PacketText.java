@@ -7,7 +7,6 @@ import io.gossipdiscovery.internal.swim.message.PacketReader;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.Address;
-
 import java.nio.ByteBuffer;
 import java.util.stream.Collectors;
 
@@ -21,9 +20,7 @@ final class PacketText {
         try {
             Packet packet = new PacketReader(cluster).read(TransportKind.UDP, UNKNOWN, content);
             return text(packet.message())
-                    + packet.rumors().stream()
-                            .map(rumor -> " | " + text(rumor))
-                            .collect(Collectors.joining());
+                    + packet.rumors().stream().map(rumor -> " | " + text(rumor)).collect(Collectors.joining());
         } catch (InvalidPacketException e) {
             return "invalid: " + e.reason();
         }
@@ -36,8 +33,7 @@ final class PacketText {
 
     private static String text(Rumor rumor) {
         return rumor instanceof Rumor.MetadataRumor it
-                ? "%s[about=%s, version=%d]"
-                        .formatted(it.getClass().getSimpleName(), it.about(), it.version())
+                ? "%s[about=%s, version=%d]".formatted(it.getClass().getSimpleName(), it.about(), it.version())
                 : rumor.toString();
     }
 }

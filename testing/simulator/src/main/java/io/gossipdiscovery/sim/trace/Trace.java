@@ -6,14 +6,12 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.sim.history.Views;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.sim.runtime.SimLoop;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.function.IntFunction;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes one line for everything that happens. The last lines are part of the message of a failure.
@@ -58,11 +56,7 @@ public final class Trace {
      * @param clusterOf returns the cluster name of a node
      * @param out prints all lines, or null
      */
-    public Trace(
-            SimLoop loop,
-            IntFunction<String> clusterOf,
-            @Nullable PrintStream out,
-            TraceListener listener) {
+    public Trace(SimLoop loop, IntFunction<String> clusterOf, @Nullable PrintStream out, TraceListener listener) {
         this.loop = loop;
         this.clusterOf = clusterOf;
         this.out = out;
@@ -93,8 +87,7 @@ public final class Trace {
         listener.memberChanged(node, before, after);
     }
 
-    public void packet(
-            String what, int node, int peer, TransportKind transport, ByteBuffer content) {
+    public void packet(String what, int node, int peer, TransportKind transport, ByteBuffer content) {
         Line line = startLine(node, what, peer);
         line.transport = transport;
         line.bytes = content.remaining();
@@ -164,19 +157,16 @@ public final class Trace {
         }
 
         private String text() {
-            String text =
-                    String.format(
-                            Locale.ROOT,
-                            "%12d %14.6f %5s  %-8s %4s  %s",
-                            event,
-                            nanos / 1e9,
-                            name(node),
-                            what,
-                            peer == NO_NODE ? "" : name(peer),
-                            transport != null ? packetText(transport) : detailText());
-            return text.length() <= MAX_LINE_CHARS
-                    ? text
-                    : text.substring(0, MAX_LINE_CHARS - 1) + "…";
+            String text = String.format(
+                    Locale.ROOT,
+                    "%12d %14.6f %5s  %-8s %4s  %s",
+                    event,
+                    nanos / 1e9,
+                    name(node),
+                    what,
+                    peer == NO_NODE ? "" : name(peer),
+                    transport != null ? packetText(transport) : detailText());
+            return text.length() <= MAX_LINE_CHARS ? text : text.substring(0, MAX_LINE_CHARS - 1) + "…";
         }
 
         private String name(int node) {
@@ -196,11 +186,9 @@ public final class Trace {
         }
 
         private String packetText(TransportKind kind) {
-            String text =
-                    bytes <= MAX_CONTENT_BYTES
-                            ? PacketText.of(
-                                    ByteBuffer.wrap(content, 0, bytes), clusterOf.apply(node))
-                            : "";
+            String text = bytes <= MAX_CONTENT_BYTES
+                    ? PacketText.of(ByteBuffer.wrap(content, 0, bytes), clusterOf.apply(node))
+                    : "";
             return kind + " " + bytes + " " + text;
         }
     }

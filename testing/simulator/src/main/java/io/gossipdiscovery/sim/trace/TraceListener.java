@@ -2,10 +2,8 @@ package io.gossipdiscovery.sim.trace;
 
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.Member;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sees everything that the {@link Trace} writes down, in the same words. It must not touch the
@@ -17,8 +15,7 @@ public interface TraceListener {
      *
      * @param content must not be changed
      */
-    default void packet(
-            String what, int node, int peer, TransportKind transport, ByteBuffer content) {}
+    default void packet(String what, int node, int peer, TransportKind transport, ByteBuffer content) {}
 
     /** What a node knows about a member has changed. One of the two may be null. */
     default void memberChanged(int node, @Nullable Member before, @Nullable Member after) {}

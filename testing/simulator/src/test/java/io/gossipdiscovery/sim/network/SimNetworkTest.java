@@ -3,11 +3,9 @@ package io.gossipdiscovery.sim.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.TransportKind;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
 
 class SimNetworkTest {
     private static final int SENT = 2000;
@@ -36,9 +34,7 @@ class SimNetworkTest {
 
     @Test
     void differentDelaysChangeTheOrder() {
-        TestLink link =
-                new TestLink(
-                        LinkQuality.calm().withDelay(Duration.ofMillis(1), Duration.ofMillis(90)));
+        TestLink link = new TestLink(LinkQuality.calm().withDelay(Duration.ofMillis(1), Duration.ofMillis(90)));
         link.send(TransportKind.UDP, SENT, 100);
         assertThat(link.received().count()).isEqualTo(SENT);
         assertThat(link.received().isInOrder()).isFalse();

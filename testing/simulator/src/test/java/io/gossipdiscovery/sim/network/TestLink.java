@@ -6,7 +6,6 @@ import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.sim.runtime.SimLoop;
 import io.gossipdiscovery.sim.trace.Trace;
 import io.gossipdiscovery.sim.trace.TraceListener;
-
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -23,8 +22,7 @@ final class TestLink {
 
     TestLink(LinkQuality quality) {
         Trace trace = new Trace(loop, node -> "test", null, new TraceListener() {});
-        network =
-                new SimNetwork(loop, trace, new SplittableRandom(7), quality, List.of(one, other));
+        network = new SimNetwork(loop, trace, new SplittableRandom(7), quality, List.of(one, other));
     }
 
     SimNetwork network() {

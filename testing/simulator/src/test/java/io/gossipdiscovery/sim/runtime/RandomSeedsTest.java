@@ -27,9 +27,7 @@ class RandomSeedsTest {
 
     private static long[] seeds(String method, long first) throws NoSuchMethodException {
         RandomSeeds annotation =
-                RandomSeedsTest.class
-                        .getDeclaredMethod(method, long.class)
-                        .getAnnotation(RandomSeeds.class);
+                RandomSeedsTest.class.getDeclaredMethod(method, long.class).getAnnotation(RandomSeeds.class);
         return RandomSeedSource.seeds(annotation, first).toArray();
     }
 }

@@ -2,12 +2,11 @@ package io.gossipdiscovery.sim.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 class SimLoopTest {
     private final SimLoop loop = new SimLoop();
@@ -31,7 +30,8 @@ class SimLoopTest {
             loop.at(5, () -> numbers.add(number));
         }
         loop.runUntil(5);
-        assertThat(numbers).containsExactlyElementsOf(IntStream.range(0, 100).boxed().toList());
+        assertThat(numbers)
+                .containsExactlyElementsOf(IntStream.range(0, 100).boxed().toList());
     }
 
     @Test

@@ -1,19 +1,5 @@
 package io.gossipdiscovery.bench.app.outlier;
 
-import org.jspecify.annotations.Nullable;
-import org.springframework.boot.ApplicationArguments;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.PutMapping;
-import org.springframework.web.bind.annotation.RequestBody;
-import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.client.ResourceAccessException;
-import org.springframework.web.client.RestClient;
-
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +13,19 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.client.ResourceAccessException;
+import org.springframework.web.client.RestClient;
 
 /**
  * Runs many callers in one JVM, and makes the calls that the runner has planned. Each caller is a
@@ -44,12 +43,7 @@ class Callers {
 
     /** Has no limit, so that a call never waits for an earlier one. */
     private final ThreadPoolExecutor threads =
-            new ThreadPoolExecutor(
-                    READY_THREADS,
-                    Integer.MAX_VALUE,
-                    1,
-                    TimeUnit.MINUTES,
-                    new SynchronousQueue<>());
+            new ThreadPoolExecutor(READY_THREADS, Integer.MAX_VALUE, 1, TimeUnit.MINUTES, new SynchronousQueue<>());
 
     private final String[] arguments;
 
@@ -61,17 +55,15 @@ class Callers {
 
     /** Starts a caller, with the load balancers for its services. */
     @PutMapping("/callers/{name}")
-    void start(
-            @PathVariable String name, @RequestParam String choice, @RequestParam String services) {
-        RestClient.Builder builder =
-                new SpringApplicationBuilder(CallerApplication.class)
-                        .web(WebApplicationType.NONE)
-                        .properties(
-                                "spring.application.name=" + name,
-                                "gossip.discovery.load-balancer.choice=" + choice,
-                                "spring.cloud.loadbalancer.eager-load.clients=" + services)
-                        .run(arguments)
-                        .getBean("loadBalanced", RestClient.Builder.class);
+    void start(@PathVariable String name, @RequestParam String choice, @RequestParam String services) {
+        RestClient.Builder builder = new SpringApplicationBuilder(CallerApplication.class)
+                .web(WebApplicationType.NONE)
+                .properties(
+                        "spring.application.name=" + name,
+                        "gossip.discovery.load-balancer.choice=" + choice,
+                        "spring.cloud.loadbalancer.eager-load.clients=" + services)
+                .run(arguments)
+                .getBean("loadBalanced", RestClient.Builder.class);
         clients.put(name, builder.build());
     }
 
@@ -84,8 +76,7 @@ class Callers {
      *     end, status, port of the provider. Status and port are 0 if there is none
      */
     @PostMapping("/calls")
-    String play(@RequestParam long start, @RequestBody String plan)
-            throws InterruptedException, ExecutionException {
+    String play(@RequestParam long start, @RequestBody String plan) throws InterruptedException, ExecutionException {
         List<Future<String>> calls = new ArrayList<>();
         for (String line : plan.split("\n")) {
             String[] words = line.split(" ");
@@ -108,14 +99,10 @@ class Callers {
         long late = System.nanoTime() - due;
         String answer;
         try {
-            answer =
-                    client.get()
-                            .uri(url)
-                            .exchange(
-                                    (request, response) ->
-                                            response.getStatusCode().value()
-                                                    + " "
-                                                    + port(response.bodyTo(String.class)));
+            answer = client.get()
+                    .uri(url)
+                    .exchange((request, response) ->
+                            response.getStatusCode().value() + " " + port(response.bodyTo(String.class)));
         } catch (ResourceAccessException e) {
             answer = "0 0";
         }

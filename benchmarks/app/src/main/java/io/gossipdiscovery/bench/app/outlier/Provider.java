@@ -2,12 +2,14 @@ package io.gossipdiscovery.bench.app.outlier;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
-
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
@@ -20,11 +22,6 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
-
-import java.io.IOException;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 
 /** Answers calls with its port. Each contestant has its own {@link Workers} for each fault. */
 @RestController
@@ -39,11 +36,9 @@ class Provider {
 
     /** Offers a service. With another host, callers see a new instance in place of the old one. */
     @PutMapping("/services/{service}")
-    void offer(
-            @PathVariable String service, @RequestParam String host, HttpServletRequest request) {
+    void offer(@PathVariable String service, @RequestParam String host, HttpServletRequest request) {
         int port = request.getLocalPort();
-        registry.register(
-                new GossipRegistration(Instance.of(service, service + "-" + port, host, port)));
+        registry.register(new GossipRegistration(Instance.of(service, service + "-" + port, host, port)));
     }
 
     @PutMapping("/pools/{pool}")
@@ -65,16 +60,15 @@ class Provider {
     /** A servlet needs less CPU than a controller, and all JVMs share one machine. */
     @Bean
     ServletRegistrationBean<HttpServlet> calls() {
-        HttpServlet servlet =
-                new HttpServlet() {
-                    @Override
-                    protected void doGet(HttpServletRequest request, HttpServletResponse response)
-                            throws IOException, ServletException {
-                        boolean isOk = request.getServletPath().equals("/work") && work(request);
-                        response.setStatus(isOk ? 200 : 500);
-                        response.getOutputStream().print(request.getLocalPort());
-                    }
-                };
+        HttpServlet servlet = new HttpServlet() {
+            @Override
+            protected void doGet(HttpServletRequest request, HttpServletResponse response)
+                    throws IOException, ServletException {
+                boolean isOk = request.getServletPath().equals("/work") && work(request);
+                response.setStatus(isOk ? 200 : 500);
+                response.getOutputStream().print(request.getLocalPort());
+            }
+        };
         return new ServletRegistrationBean<>(servlet, "/work", "/broken");
     }
 

@@ -2,7 +2,6 @@ package io.gossipdiscovery.bench.libraries.measure;
 
 import io.gossipdiscovery.bench.libraries.node.Library;
 import io.gossipdiscovery.bench.libraries.node.Node;
-
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -113,8 +112,9 @@ final class Cluster implements AutoCloseable {
     double secondsUntil(long start, Predicate<Node> condition) {
         while (System.nanoTime() - start < LIMIT.toNanos()) {
             // Looks at one node again and again, and at the others only when it is ready.
-            Optional<CompletableFuture<Node>> late =
-                    nodes.values().stream().filter(node -> !test(node, condition)).findFirst();
+            Optional<CompletableFuture<Node>> late = nodes.values().stream()
+                    .filter(node -> !test(node, condition))
+                    .findFirst();
             if (late.isEmpty()) {
                 return (System.nanoTime() - start) / 1e9;
             }
@@ -147,14 +147,13 @@ final class Cluster implements AutoCloseable {
     }
 
     private void run(Task task) {
-        threads.execute(
-                () -> {
-                    try {
-                        task.run();
-                    } catch (Exception e) {
-                        e.printStackTrace();
-                    }
-                });
+        threads.execute(() -> {
+            try {
+                task.run();
+            } catch (Exception e) {
+                e.printStackTrace();
+            }
+        });
     }
 
     /** Waits, so that the next event does not follow the timers of the nodes. */

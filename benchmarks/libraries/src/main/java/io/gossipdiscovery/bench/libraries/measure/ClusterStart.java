@@ -2,7 +2,6 @@ package io.gossipdiscovery.bench.libraries.measure;
 
 import io.gossipdiscovery.bench.libraries.node.Library;
 import io.gossipdiscovery.bench.libraries.report.Quantity;
-
 import java.time.Duration;
 import java.util.Map;
 
@@ -16,11 +15,8 @@ final class ClusterStart {
             Duration before = IdleCost.cpuTime();
             double seconds = cluster.start(nodes - 1);
             double micros =
-                    Double.isFinite(seconds)
-                            ? IdleCost.cpuTime().minus(before).toNanos() / 1e3
-                            : seconds;
-            return Map.of(
-                    Quantity.START, seconds, Quantity.START_CPU, micros / nodes / (nodes - 1));
+                    Double.isFinite(seconds) ? IdleCost.cpuTime().minus(before).toNanos() / 1e3 : seconds;
+            return Map.of(Quantity.START, seconds, Quantity.START_CPU, micros / nodes / (nodes - 1));
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bench.libraries.measure;
 
 import io.gossipdiscovery.bench.libraries.report.Quantity;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bench.libraries.measure;
 
 import io.gossipdiscovery.bench.libraries.report.Quantity;
-
 import java.util.Map;
 
 /** Starts another node in its own process, kills it and measures when all others know it. */

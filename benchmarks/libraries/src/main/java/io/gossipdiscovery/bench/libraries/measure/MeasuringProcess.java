@@ -3,20 +3,18 @@ package io.gossipdiscovery.bench.libraries.measure;
 import io.gossipdiscovery.bench.libraries.node.Library;
 import io.gossipdiscovery.bench.libraries.report.Quantity;
 import io.gossipdiscovery.bench.libraries.report.Result;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
 /** Measures one library in a cluster of one size, and prints the results. */
 public final class MeasuringProcess {
-    private static final Map<String, Measurement> MEASUREMENTS =
-            Map.of(
-                    "idle", new IdleCost(),
-                    "change", new ValueChange(),
-                    "event", new UserEvent(),
-                    "leave", new LeavingNode(),
-                    "kill", new KilledNode());
+    private static final Map<String, Measurement> MEASUREMENTS = Map.of(
+            "idle", new IdleCost(),
+            "change", new ValueChange(),
+            "event", new UserEvent(),
+            "leave", new LeavingNode(),
+            "kill", new KilledNode());
 
     private static final int REPEATS = Integer.getInteger("bench.repeat", 5);
 
@@ -74,10 +72,7 @@ public final class MeasuringProcess {
         for (int i = 0; i < REPEATS && System.nanoTime() - start < REPEAT_LIMIT.toNanos(); i++) {
             try {
                 once.measure()
-                        .forEach(
-                                (quantity, value) ->
-                                        System.out.println(
-                                                new Result(library, nodes, quantity, value)));
+                        .forEach((quantity, value) -> System.out.println(new Result(library, nodes, quantity, value)));
             } catch (UnsupportedOperationException e) {
                 return;
             }

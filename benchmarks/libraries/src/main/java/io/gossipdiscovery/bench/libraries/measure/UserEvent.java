@@ -2,7 +2,6 @@ package io.gossipdiscovery.bench.libraries.measure;
 
 import io.gossipdiscovery.bench.libraries.node.Node;
 import io.gossipdiscovery.bench.libraries.report.Quantity;
-
 import java.util.Map;
 import java.util.UUID;
 
@@ -18,8 +17,6 @@ final class UserEvent implements Measurement {
         Cluster.pauseRandomly();
         long start = System.nanoTime();
         publisher.publish(event);
-        return Map.of(
-                Quantity.EVENT,
-                cluster.secondsUntil(start, node -> event.equals(node.lastEvent())));
+        return Map.of(Quantity.EVENT, cluster.secondsUntil(start, node -> event.equals(node.lastEvent())));
     }
 }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.bench.libraries.measure;
 
 import io.gossipdiscovery.bench.libraries.node.Node;
 import io.gossipdiscovery.bench.libraries.report.Quantity;
-
 import java.util.Map;
 import java.util.UUID;
 
@@ -16,8 +15,6 @@ final class ValueChange implements Measurement {
         Cluster.pauseRandomly();
         long start = System.nanoTime();
         changing.setValue(value);
-        return Map.of(
-                Quantity.CHANGE,
-                cluster.secondsUntil(start, node -> value.equals(node.value(port))));
+        return Map.of(Quantity.CHANGE, cluster.secondsUntil(start, node -> value.equals(node.value(port))));
     }
 }

@@ -5,14 +5,12 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Encrypts its packets, as it must between machines. The other libraries do not by default. */
 final class GossipDiscoveryNode implements Node {
@@ -25,16 +23,11 @@ final class GossipDiscoveryNode implements Node {
     private volatile @Nullable String lastEvent;
 
     GossipDiscoveryNode(int port, int seed) {
-        node =
-                RunningNode.start(
-                        NodeConfig.lan()
-                                .bind("127.0.0.1", port)
-                                .seeds("127.0.0.1:" + seed)
-                                .key(KEY));
-        node.messaging()
-                .subscribe(
-                        EVENT,
-                        event -> lastEvent = new String(event.payload(), StandardCharsets.UTF_8));
+        node = RunningNode.start(NodeConfig.lan()
+                .bind("127.0.0.1", port)
+                .seeds("127.0.0.1:" + seed)
+                .key(KEY));
+        node.messaging().subscribe(EVENT, event -> lastEvent = new String(event.payload(), StandardCharsets.UTF_8));
         instance = Instance.of(SERVICE, Integer.toString(port), "127.0.0.1", port);
         node.register(instance);
     }

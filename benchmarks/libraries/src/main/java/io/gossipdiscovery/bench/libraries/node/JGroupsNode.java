@@ -1,5 +1,12 @@
 package io.gossipdiscovery.bench.libraries.node;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jgroups.BytesMessage;
 import org.jgroups.JChannel;
 import org.jgroups.Message;
@@ -8,14 +15,6 @@ import org.jgroups.protocols.TCPPING;
 import org.jgroups.protocols.TP;
 import org.jgroups.util.UUID;
 import org.jspecify.annotations.Nullable;
-
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 
 /** Uses the TCP configuration of JGroups. Sends values and events as messages to the group. */
 final class JGroupsNode implements Node, Receiver {
@@ -38,9 +37,7 @@ final class JGroupsNode implements Node, Receiver {
 
     @Override
     public Set<Integer> members() {
-        return channel.getView().getMembers().stream()
-                .map(JGroupsNode::port)
-                .collect(Collectors.toSet());
+        return channel.getView().getMembers().stream().map(JGroupsNode::port).collect(Collectors.toSet());
     }
 
     private static int port(Object address) {

@@ -20,9 +20,7 @@ public enum Library {
 
         @Override
         public Optional<String> missing() {
-            return SerfNode.isInstalled()
-                    ? Optional.empty()
-                    : Optional.of("install the Debian package serf");
+            return SerfNode.isInstalled() ? Optional.empty() : Optional.of("install the Debian package serf");
         }
     };
 

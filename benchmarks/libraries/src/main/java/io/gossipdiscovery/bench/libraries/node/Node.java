@@ -1,8 +1,7 @@
 package io.gossipdiscovery.bench.libraries.node;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A running node of a cluster library. The port of a node identifies it. */
 public interface Node {
@@ -13,7 +12,8 @@ public interface Node {
     void setValue(String value) throws Exception;
 
     /** Returns the value of a member, as this node knows it. */
-    @Nullable String value(int member);
+    @Nullable
+    String value(int member);
 
     /**
      * Sends an event to all members.
@@ -23,7 +23,8 @@ public interface Node {
     void publish(String event) throws Exception;
 
     /** Returns the last event that this node has received. */
-    @Nullable String lastEvent();
+    @Nullable
+    String lastEvent();
 
     /** Leaves the cluster in the way that tells the others. May return later than they know it. */
     void leave() throws Exception;

@@ -1,7 +1,10 @@
 package io.gossipdiscovery.bench.libraries.node;
 
 import com.typesafe.config.ConfigFactory;
-
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Address;
@@ -17,17 +20,11 @@ import org.apache.pekko.cluster.ddata.LWWMapKey;
 import org.apache.pekko.cluster.ddata.Replicator;
 import org.jspecify.annotations.Nullable;
 
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-
 /** Keeps values in Pekko's distributed data. Removes dead members as its documentation advises. */
 final class PekkoNode implements Node {
     private static final Key<LWWMap<Integer, String>> VALUES = LWWMapKey.create("values");
 
-    private static final String CONFIG =
-            """
+    private static final String CONFIG = """
             pekko {
               loglevel = OFF
               stdout-loglevel = OFF
@@ -45,11 +42,8 @@ final class PekkoNode implements Node {
 
     PekkoNode(int port, int seed) {
         this.port = port;
-        system =
-                ActorSystem.create(
-                        "node",
-                        ConfigFactory.parseString(CONFIG.formatted(port))
-                                .withFallback(ConfigFactory.load()));
+        system = ActorSystem.create(
+                "node", ConfigFactory.parseString(CONFIG.formatted(port)).withFallback(ConfigFactory.load()));
         cluster = Cluster.get(system);
         system.actorOf(Props.create(ValueReader.class, () -> new ValueReader()));
         cluster.joinSeedNodes(List.of(new Address("pekko", "node", "127.0.0.1", seed)));
@@ -58,9 +52,7 @@ final class PekkoNode implements Node {
     private final class ValueReader extends AbstractActor {
         @Override
         public void preStart() {
-            DistributedData.get(system)
-                    .replicator()
-                    .tell(new Replicator.Subscribe<>(VALUES, self()), self());
+            DistributedData.get(system).replicator().tell(new Replicator.Subscribe<>(VALUES, self()), self());
         }
 
         @Override
@@ -80,8 +72,7 @@ final class PekkoNode implements Node {
         Set<Integer> ports = new HashSet<>();
         for (Member member : state.getMembers()) {
             boolean up =
-                    member.status().equals(MemberStatus.up())
-                            || member.status().equals(MemberStatus.weaklyUp());
+                    member.status().equals(MemberStatus.up()) || member.status().equals(MemberStatus.weaklyUp());
             if (up && !unreachable.contains(member)) {
                 ports.add(member.address().getPort().orElseThrow());
             }

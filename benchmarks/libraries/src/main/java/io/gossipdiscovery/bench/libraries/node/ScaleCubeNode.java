@@ -7,13 +7,11 @@ import io.scalecube.cluster.Member;
 import io.scalecube.cluster.membership.MembershipEvent;
 import io.scalecube.cluster.transport.api.Message;
 import io.scalecube.transport.netty.tcp.TcpTransportFactory;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the members from events, because {@code Cluster.members()} is not thread-safe and
@@ -27,14 +25,13 @@ final class ScaleCubeNode implements Node, ClusterMessageHandler {
 
     ScaleCubeNode(int port, int seed) {
         this.port = port;
-        cluster =
-                new ClusterImpl()
-                        .config(config -> config.externalHost("127.0.0.1"))
-                        .transportFactory(TcpTransportFactory::new)
-                        .transport(transport -> transport.port(port))
-                        .membership(membership -> membership.seedMembers("127.0.0.1:" + seed))
-                        .handler(started -> this)
-                        .startAwait();
+        cluster = new ClusterImpl()
+                .config(config -> config.externalHost("127.0.0.1"))
+                .transportFactory(TcpTransportFactory::new)
+                .transport(transport -> transport.port(port))
+                .membership(membership -> membership.seedMembers("127.0.0.1:" + seed))
+                .handler(started -> this)
+                .startAwait();
     }
 
     @Override

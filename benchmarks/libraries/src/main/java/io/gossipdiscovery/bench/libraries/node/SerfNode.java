@@ -1,7 +1,5 @@
 package io.gossipdiscovery.bench.libraries.node;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An agent of Serf in a process of its own. Reads the agent's log, which tells of each change
@@ -19,9 +18,8 @@ import java.util.regex.Pattern;
 final class SerfNode implements Node {
     /** The name of an agent is its port, and the name of an event is a number. */
     private static final Pattern LOG =
-            Pattern.compile(
-                    ".*(EventMemberJoin|EventMemberFailed|EventMemberLeave|EventMemberUpdate"
-                            + "|Received event: user-event): (\\d+).*");
+            Pattern.compile(".*(EventMemberJoin|EventMemberFailed|EventMemberLeave|EventMemberUpdate"
+                    + "|Received event: user-event): (\\d+).*");
 
     private static final int RPC_PORT_OFFSET = 10_000;
 
@@ -112,13 +110,7 @@ final class SerfNode implements Node {
     public void publish(String event) throws IOException {
         int number = SENT.size();
         SENT.put(number, event);
-        run(
-                "serf",
-                "event",
-                "-rpc-addr=" + rpcAddress(port),
-                "-coalesce=false",
-                Integer.toString(number),
-                event);
+        run("serf", "event", "-rpc-addr=" + rpcAddress(port), "-coalesce=false", Integer.toString(number), event);
     }
 
     @Override

@@ -2,7 +2,18 @@ package io.gossipdiscovery.bench.libraries.report;
 
 import io.gossipdiscovery.bench.libraries.node.Library;
 import io.gossipdiscovery.bench.libraries.report.Report.Row;
-
+import java.awt.Color;
+import java.awt.Dimension;
+import java.awt.Font;
+import java.awt.Paint;
+import java.awt.geom.Rectangle2D;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
 import org.apache.batik.svggen.SVGGraphics2D;
 import org.jfree.chart.ChartFactory;
 import org.jfree.chart.JFreeChart;
@@ -19,20 +30,6 @@ import org.jfree.chart.ui.HorizontalAlignment;
 import org.jfree.chart.ui.TextAnchor;
 import org.jfree.data.category.CategoryDataset;
 import org.jfree.data.category.DefaultCategoryDataset;
-
-import java.awt.Color;
-import java.awt.Dimension;
-import java.awt.Font;
-import java.awt.Paint;
-import java.awt.geom.Rectangle2D;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Map;
-
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
 
 /** Draws bar charts as SVG, once for light pages and once for dark ones. */
 public final class Charts {
@@ -72,17 +69,13 @@ public final class Charts {
     public void write(Path directory, String name, int columns, List<Row> rows)
             throws IOException, ParserConfigurationException {
         for (Theme theme : Theme.values()) {
-            SVGGraphics2D svg =
-                    new SVGGraphics2D(
-                            DocumentBuilderFactory.newInstance()
-                                    .newDocumentBuilder()
-                                    .getDOMImplementation()
-                                    .createDocument(SVGGraphics2D.SVG_NAMESPACE_URI, "svg", null));
+            SVGGraphics2D svg = new SVGGraphics2D(DocumentBuilderFactory.newInstance()
+                    .newDocumentBuilder()
+                    .getDOMImplementation()
+                    .createDocument(SVGGraphics2D.SVG_NAMESPACE_URI, "svg", null));
             int height = TITLE_HEIGHT + BAR_HEIGHT * Library.values().length;
             for (int i = 0; i < rows.size(); i++) {
-                Rectangle2D area =
-                        new Rectangle2D.Double(
-                                i % columns * WIDTH, i / columns * height, WIDTH, height);
+                Rectangle2D area = new Rectangle2D.Double(i % columns * WIDTH, i / columns * height, WIDTH, height);
                 chart(rows.get(i), theme).draw(svg, area);
             }
             int lines = (rows.size() + columns - 1) / columns;
@@ -99,8 +92,7 @@ public final class Charts {
                 .sorted(Comparator.comparing(cell -> cell.getValue().median()))
                 .forEach(cell -> data.addValue(cell.getValue().bar(), "", cell.getKey()));
         JFreeChart chart =
-                ChartFactory.createBarChart(
-                        null, null, null, data, PlotOrientation.HORIZONTAL, false, false, false);
+                ChartFactory.createBarChart(null, null, null, data, PlotOrientation.HORIZONTAL, false, false, false);
         TextTitle title = new TextTitle(row.title(), FONT.deriveFont(Font.BOLD));
         title.setPaint(theme.text);
         title.setHorizontalAlignment(HorizontalAlignment.LEFT);
@@ -124,16 +116,13 @@ public final class Charts {
     }
 
     private static BarRenderer bars(Theme theme, Map<Library, Cell> cells) {
-        BarRenderer bars =
-                new BarRenderer() {
-                    @Override
-                    public Paint getItemPaint(int series, int column) {
-                        boolean ours =
-                                getPlot().getDataset().getColumnKey(column)
-                                        == Library.GOSSIP_DISCOVERY;
-                        return ours ? theme.ours : theme.others;
-                    }
-                };
+        BarRenderer bars = new BarRenderer() {
+            @Override
+            public Paint getItemPaint(int series, int column) {
+                boolean ours = getPlot().getDataset().getColumnKey(column) == Library.GOSSIP_DISCOVERY;
+                return ours ? theme.ours : theme.others;
+            }
+        };
         bars.setBarPainter(new StandardBarPainter());
         bars.setShadowVisible(false);
         bars.setDefaultItemLabelsVisible(true);
@@ -141,13 +130,12 @@ public final class Charts {
                 new ItemLabelPosition(ItemLabelAnchor.OUTSIDE3, TextAnchor.CENTER_LEFT));
         bars.setDefaultItemLabelFont(FONT);
         bars.setDefaultItemLabelPaint(theme.text);
-        bars.setDefaultItemLabelGenerator(
-                new StandardCategoryItemLabelGenerator() {
-                    @Override
-                    public String generateLabel(CategoryDataset data, int series, int column) {
-                        return String.valueOf(cells.get(data.getColumnKey(column)));
-                    }
-                });
+        bars.setDefaultItemLabelGenerator(new StandardCategoryItemLabelGenerator() {
+            @Override
+            public String generateLabel(CategoryDataset data, int series, int column) {
+                return String.valueOf(cells.get(data.getColumnKey(column)));
+            }
+        });
         return bars;
     }
 }

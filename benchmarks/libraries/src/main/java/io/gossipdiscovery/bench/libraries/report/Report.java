@@ -6,9 +6,6 @@ import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
 import io.gossipdiscovery.bench.libraries.node.Library;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -16,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Medians of all results. */
 public final class Report {
@@ -37,17 +35,11 @@ public final class Report {
     }
 
     public Report(Collection<Result> results) {
-        rows =
-                results.stream()
-                        .collect(
-                                groupingBy(
-                                        result -> new Row(result.quantity(), result.nodes()),
-                                        TreeMap::new,
-                                        groupingBy(
-                                                Result::library,
-                                                collectingAndThen(
-                                                        mapping(Result::value, toList()),
-                                                        Cell::of))));
+        rows = results.stream()
+                .collect(groupingBy(
+                        result -> new Row(result.quantity(), result.nodes()),
+                        TreeMap::new,
+                        groupingBy(Result::library, collectingAndThen(mapping(Result::value, toList()), Cell::of))));
     }
 
     Map<Library, Cell> cells(Row row) {
@@ -57,30 +49,20 @@ public final class Report {
     /** Returns a table in Markdown. The best value of each row is bold. */
     @Override
     public String toString() {
-        List<Library> libraries =
-                Stream.of(Library.values())
-                        .filter(
-                                library ->
-                                        rows.values().stream()
-                                                .anyMatch(r -> r.containsKey(library)))
-                        .toList();
+        List<Library> libraries = Stream.of(Library.values())
+                .filter(library -> rows.values().stream().anyMatch(r -> r.containsKey(library)))
+                .toList();
         StringBuilder table = new StringBuilder("| |");
         libraries.forEach(library -> table.append(' ').append(library).append(" |"));
         table.append("\n|---|").append("---|".repeat(libraries.size()));
-        rows.forEach(
-                (row, cells) -> {
-                    double best =
-                            cells.values().stream().mapToDouble(Cell::median).min().orElseThrow();
-                    table.append("\n| ").append(row.title()).append(" | ");
-                    table.append(
-                            libraries.stream()
-                                    .map(
-                                            library ->
-                                                    text(
-                                                            cells.get(library),
-                                                            cells.size() > 1 ? best : Double.NaN))
-                                    .collect(Collectors.joining(" | ", "", " |")));
-                });
+        rows.forEach((row, cells) -> {
+            double best =
+                    cells.values().stream().mapToDouble(Cell::median).min().orElseThrow();
+            table.append("\n| ").append(row.title()).append(" | ");
+            table.append(libraries.stream()
+                    .map(library -> text(cells.get(library), cells.size() > 1 ? best : Double.NaN))
+                    .collect(Collectors.joining(" | ", "", " |")));
+        });
         return table.toString();
     }
 

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bench.libraries.report;
 
 import io.gossipdiscovery.bench.libraries.node.Library;
-
 import java.util.Optional;
 
 /**
@@ -17,23 +16,17 @@ public record Result(Library library, int nodes, Quantity quantity, double value
     public static Optional<Result> parse(String line) {
         String[] fields = line.split(",");
         return fields.length == 5 && fields[0].equals(PREFIX)
-                ? Optional.of(
-                        new Result(
-                                Library.valueOf(fields[1]),
-                                Integer.parseInt(fields[2]),
-                                Quantity.valueOf(fields[3]),
-                                Double.parseDouble(fields[4])))
+                ? Optional.of(new Result(
+                        Library.valueOf(fields[1]),
+                        Integer.parseInt(fields[2]),
+                        Quantity.valueOf(fields[3]),
+                        Double.parseDouble(fields[4])))
                 : Optional.empty();
     }
 
     @Override
     public String toString() {
         return String.join(
-                ",",
-                PREFIX,
-                library.name(),
-                Integer.toString(nodes),
-                quantity.name(),
-                Double.toString(value));
+                ",", PREFIX, library.name(), Integer.toString(nodes), quantity.name(), Double.toString(value));
     }
 }

@@ -8,9 +8,6 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
-
-import org.slf4j.Logger;
-
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -28,8 +25,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-
 import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
 
 /**
  * Builds TLS contexts from PEM files that may change at run time. Only one thread may call {@link
@@ -75,8 +72,7 @@ public final class TlsFiles {
     }
 
     private static SecretFile file(Path path, String setting) {
-        return new SecretFile(
-                path.toString(), "the file in " + setting, IllegalArgumentException::new);
+        return new SecretFile(path.toString(), "the file in " + setting, IllegalArgumentException::new);
     }
 
     public SslContext server() {
@@ -116,11 +112,9 @@ public final class TlsFiles {
 
     private Contexts build(Pem pem) {
         try {
-            SslContextBuilder server =
-                    SslContextBuilder.forServer(stream(pem.certificate), stream(pem.key));
+            SslContextBuilder server = SslContextBuilder.forServer(stream(pem.certificate), stream(pem.key));
             SslContextBuilder client =
-                    SslContextBuilder.forClient()
-                            .keyManager(stream(pem.certificate), stream(pem.key));
+                    SslContextBuilder.forClient().keyManager(stream(pem.certificate), stream(pem.key));
             if (pem.authorities.isPresent()) {
                 // Let the handshake succeed without a client certificate, because a load balancer's
                 // health check has none. Requests from other sites still need a certificate, which
@@ -131,14 +125,15 @@ public final class TlsFiles {
             checkKeyFits(pem);
             return new Contexts(
                     pem,
-                    server.sslProvider(SslProvider.JDK).sessionCacheSize(MAX_SESSIONS).build(),
+                    server.sslProvider(SslProvider.JDK)
+                            .sessionCacheSize(MAX_SESSIONS)
+                            .build(),
                     client.sslProvider(SslProvider.JDK).build());
         } catch (SSLException | GeneralSecurityException | IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    (pem.authorities.isPresent() ? optionPrefix + "trust, " : "")
-                            + "%scertificate and %1$skey must be PEM files, the key in PKCS #8 without a password. "
-                                    .formatted(optionPrefix)
-                            + e.getMessage());
+            throw new IllegalArgumentException((pem.authorities.isPresent() ? optionPrefix + "trust, " : "")
+                    + "%scertificate and %1$skey must be PEM files, the key in PKCS #8 without a password. "
+                            .formatted(optionPrefix)
+                    + e.getMessage());
         }
     }
 
@@ -147,17 +142,13 @@ public final class TlsFiles {
      * after the other, and a mismatched pair would fail every handshake.
      */
     private static void checkKeyFits(Pem pem) throws GeneralSecurityException {
-        PublicKey publicKey =
-                CertificateFactory.getInstance("X.509")
-                        .generateCertificate(
-                                new ByteArrayInputStream(block(pem.certificate, "CERTIFICATE")))
-                        .getPublicKey();
+        PublicKey publicKey = CertificateFactory.getInstance("X.509")
+                .generateCertificate(new ByteArrayInputStream(block(pem.certificate, "CERTIFICATE")))
+                .getPublicKey();
         String type = publicKey.getAlgorithm();
-        Signature signature =
-                Signature.getInstance("SHA256with" + (type.equals("EC") ? "ECDSA" : type));
+        Signature signature = Signature.getInstance("SHA256with" + (type.equals("EC") ? "ECDSA" : type));
         signature.initSign(
-                KeyFactory.getInstance(type)
-                        .generatePrivate(new PKCS8EncodedKeySpec(block(pem.key, "PRIVATE KEY"))));
+                KeyFactory.getInstance(type).generatePrivate(new PKCS8EncodedKeySpec(block(pem.key, "PRIVATE KEY"))));
         byte[] signed = signature.sign();
         signature.initVerify(publicKey);
         if (!signature.verify(signed)) {
@@ -180,17 +171,13 @@ public final class TlsFiles {
     public static boolean peerHasName(Channel connection, String name) {
         SslHandler tls = connection.pipeline().get(SslHandler.class);
         try {
-            Collection<List<?>> names =
-                    tls == null
-                            ? null
-                            : ((X509Certificate) tls.engine().getSession().getPeerCertificates()[0])
-                                    .getSubjectAlternativeNames();
+            Collection<List<?>> names = tls == null
+                    ? null
+                    : ((X509Certificate) tls.engine().getSession().getPeerCertificates()[0])
+                            .getSubjectAlternativeNames();
             return names != null
                     && names.stream()
-                            .anyMatch(
-                                    it ->
-                                            it.get(0).equals(DNS_NAME)
-                                                    && name.equalsIgnoreCase((String) it.get(1)));
+                            .anyMatch(it -> it.get(0).equals(DNS_NAME) && name.equalsIgnoreCase((String) it.get(1)));
         } catch (SSLException | GeneralSecurityException e) {
             return false;
         }

@@ -3,10 +3,6 @@ package io.gossipdiscovery.bridge.internal.access;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.common.Hashes;
 import io.gossipdiscovery.internal.common.SecretFile;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -14,6 +10,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * Loads the bridge's access tokens from a file that has one token per line. Any thread may call
@@ -41,11 +39,7 @@ public final class Tokens {
      * @throws IllegalArgumentException if the file is unreadable, is malformed or contains no token
      */
     public Tokens(Path file) {
-        this.file =
-                new SecretFile(
-                        file.toString(),
-                        "the bridge's --token-file",
-                        IllegalArgumentException::new);
+        this.file = new SecretFile(file.toString(), "the bridge's --token-file", IllegalArgumentException::new);
         contents = this.file.readPrivate();
         hashes = parse(contents.lines().toList());
     }
@@ -68,24 +62,18 @@ public final class Tokens {
             String latest = file.readPrivate();
             if (!latest.equals(contents)) {
                 contents = latest;
-                hashes =
-                        latest.lines()
-                                .map(it -> hash(it.strip()))
-                                .filter(hashes::contains)
-                                .collect(Collectors.toSet());
+                hashes = latest.lines()
+                        .map(it -> hash(it.strip()))
+                        .filter(hashes::contains)
+                        .collect(Collectors.toSet());
                 hashes = parse(latest.lines().toList());
-                log.info(
-                        "The bridge has read its token file again, and now accepts {} tokens",
-                        hashes.size());
+                log.info("The bridge has read its token file again, and now accepts {} tokens", hashes.size());
             }
             lastProblem = null;
         } catch (IllegalArgumentException e) {
             String problem = String.valueOf(e.getMessage());
             if (!problem.equals(lastProblem)) {
-                log.warn(
-                        "The bridge accepts no new token, and {} of its earlier ones. {}",
-                        hashes.size(),
-                        problem);
+                log.warn("The bridge accepts no new token, and {} of its earlier ones. {}", hashes.size(), problem);
             }
             lastProblem = problem;
         }
@@ -107,8 +95,7 @@ public final class Tokens {
             hashes.add(hash(line));
         }
         if (hashes.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "--token-file has no token. Create one with: openssl rand -hex 16");
+            throw new IllegalArgumentException("--token-file has no token. Create one with: openssl rand -hex 16");
         }
         return hashes;
     }

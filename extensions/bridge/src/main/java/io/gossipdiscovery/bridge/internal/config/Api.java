@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bridge.internal.config;
 
 import io.gossipdiscovery.bridge.internal.Bridge;
-
 import java.util.Locale;
 
 /** A protocol that a {@link Bridge} serves on a port of its own. */

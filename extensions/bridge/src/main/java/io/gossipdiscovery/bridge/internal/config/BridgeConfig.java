@@ -1,9 +1,6 @@
 package io.gossipdiscovery.bridge.internal.config;
 
 import io.gossipdiscovery.bridge.internal.Bridge;
-
-import org.jspecify.annotations.Nullable;
-
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -16,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a {@link Bridge}. Immutable: each {@code with} method returns a copy, or throws
@@ -33,10 +31,19 @@ public final class BridgeConfig {
     private static final class Values implements Cloneable {
         Map<Api, InetSocketAddress> ports = Map.of();
         Set<Api> open = Set.of();
-        @Nullable Path tokenFile;
-        @Nullable Path certificate;
-        @Nullable Path privateKey;
-        @Nullable String datacenter;
+
+        @Nullable
+        Path tokenFile;
+
+        @Nullable
+        Path certificate;
+
+        @Nullable
+        Path privateKey;
+
+        @Nullable
+        String datacenter;
+
         String domain = "consul";
 
         Values copy() {
@@ -102,11 +109,10 @@ public final class BridgeConfig {
      * @param privateKey a PEM file with the key in PKCS #8, without a password
      */
     public BridgeConfig withTls(Path certificate, Path privateKey) {
-        return with(
-                it -> {
-                    it.certificate = certificate;
-                    it.privateKey = privateKey;
-                });
+        return with(it -> {
+            it.certificate = certificate;
+            it.privateKey = privateKey;
+        });
     }
 
     /**
@@ -126,8 +132,7 @@ public final class BridgeConfig {
     /** Sets the DNS domain under which services are listed. The default is {@code consul}. */
     public BridgeConfig withDomain(String name) {
         String lower = name.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
-        if (lower.length() > 100
-                || !List.of(lower.split("\\.", -1)).stream().allMatch(LABEL.asMatchPredicate())) {
+        if (lower.length() > 100 || !List.of(lower.split("\\.", -1)).stream().allMatch(LABEL.asMatchPredicate())) {
             throw new IllegalArgumentException(
                     "--domain is '" + name + "'. Use up to 100 letters, digits, hyphens and dots.");
         }

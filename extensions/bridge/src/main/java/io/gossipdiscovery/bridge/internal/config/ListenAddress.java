@@ -20,8 +20,7 @@ public final class ListenAddress {
         String address = text.strip();
         try {
             if (address.matches("\\d+")) {
-                return new InetSocketAddress(
-                        InetAddress.getLoopbackAddress(), Integer.parseInt(address));
+                return new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(address));
             }
             URI uri = new URI("//" + address).parseServerAuthority();
             InetSocketAddress parsed = new InetSocketAddress(uri.getHost(), uri.getPort());

@@ -2,7 +2,6 @@ package io.gossipdiscovery.bridge.internal.consul;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonPrimitive;
-
 import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.RequestHandler;
@@ -13,7 +12,6 @@ import io.gossipdiscovery.bridge.internal.runtime.Datacenters;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.RecentLookups;
 import io.gossipdiscovery.model.Subscription;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -43,38 +41,37 @@ public final class ConsulApi implements RequestHandler {
      * The path segments that can follow {@code /v1} in Consul's API, including those that the
      * bridge does not support.
      */
-    private static final Set<String> CONSULS =
-            Set.of(
-                    "acl",
-                    "agent",
-                    "catalog",
-                    "config",
-                    "connect",
-                    "coordinate",
-                    "discovery-chain",
-                    "event",
-                    "health",
-                    "internal",
-                    "kv",
-                    "namespace",
-                    "namespaces",
-                    "operator",
-                    "partition",
-                    "partitions",
-                    "peering",
-                    "peerings",
-                    "query",
-                    "session",
-                    "snapshot",
-                    "status",
-                    "txn");
+    private static final Set<String> CONSULS = Set.of(
+            "acl",
+            "agent",
+            "catalog",
+            "config",
+            "connect",
+            "coordinate",
+            "discovery-chain",
+            "event",
+            "health",
+            "internal",
+            "kv",
+            "namespace",
+            "namespaces",
+            "operator",
+            "partition",
+            "partitions",
+            "peering",
+            "peerings",
+            "query",
+            "session",
+            "snapshot",
+            "status",
+            "txn");
 
     private final BridgeContext context;
     private final BooleanSupplier isReady;
     private final CatalogCompleteness completeness;
     private final Datacenters datacenters;
-    private final SnapshotCache snapshots =
-            new SnapshotCache(System.currentTimeMillis(), ThreadLocalRandom.current().nextInt());
+    private final SnapshotCache snapshots = new SnapshotCache(
+            System.currentTimeMillis(), ThreadLocalRandom.current().nextInt());
 
     /**
      * The blocking queries (Consul's long polls) that are waiting for a change, keyed by the name
@@ -92,10 +89,7 @@ public final class ConsulApi implements RequestHandler {
      * @param body renders the matching instances as JSON
      */
     private record Read(
-            String snapshot,
-            Set<String> parameters,
-            boolean canWait,
-            Function<Stream<ConsulEntry>, String> body) {}
+            String snapshot, Set<String> parameters, boolean canWait, Function<Stream<ConsulEntry>, String> body) {}
 
     public ConsulApi(BridgeContext context, BooleanSupplier isReady) {
         this.context = context;
@@ -119,8 +113,7 @@ public final class ConsulApi implements RequestHandler {
     private void update() {
         Catalog catalog = context.node().catalog();
         datacenters.update(catalog);
-        for (String name :
-                snapshots.update(catalog, datacenters.home(), System.currentTimeMillis())) {
+        for (String name : snapshots.update(catalog, datacenters.home(), System.currentTimeMillis())) {
             List.copyOf(waiting.getOrDefault(name, Set.of())).forEach(it -> it.complete(true));
         }
     }
@@ -129,17 +122,13 @@ public final class ConsulApi implements RequestHandler {
     public CompletableFuture<Response> handle(Request request) {
         List<String> path = request.path();
         if (path.size() < 2 || !path.get(0).equals("v1") || !CONSULS.contains(path.get(1))) {
-            throw new HttpStatusException(
-                    404, "This port serves Consul's API below /v1, and /prometheus.");
+            throw new HttpStatusException(404, "This port serves Consul's API below /v1, and /prometheus.");
         }
         if (!request.method().equals("GET") || path.size() < 3 || path.size() > 4) {
             throw notSupported(request);
         }
         update();
-        Read read =
-                path.size() == 3
-                        ? read(request)
-                        : read(request, path.get(3).toLowerCase(Locale.ROOT));
+        Read read = path.size() == 3 ? read(request) : read(request, path.get(3).toLowerCase(Locale.ROOT));
         ConsulQuery query = ConsulQuery.of(request, datacenters, read.parameters);
         requireReady();
         String snapshot = query.snapshot(read.snapshot);
@@ -161,23 +150,17 @@ public final class ConsulApi implements RequestHandler {
      */
     private CompletableFuture<Boolean> change(String snapshot, ConsulQuery query) {
         CompletableFuture<Boolean> change = new CompletableFuture<>();
-        Set<CompletableFuture<Boolean>> all =
-                waiting.computeIfAbsent(snapshot, any -> new LinkedHashSet<>());
+        Set<CompletableFuture<Boolean>> all = waiting.computeIfAbsent(snapshot, any -> new LinkedHashSet<>());
         all.add(change);
-        Future<?> timer =
-                context.loop()
-                        .schedule(
-                                () -> change.complete(false),
-                                query.maxWait().toNanos(),
-                                TimeUnit.NANOSECONDS);
-        change.whenComplete(
-                (any, error) -> {
-                    timer.cancel(false);
-                    all.remove(change);
-                    if (all.isEmpty()) {
-                        waiting.remove(snapshot);
-                    }
-                });
+        Future<?> timer = context.loop()
+                .schedule(() -> change.complete(false), query.maxWait().toNanos(), TimeUnit.NANOSECONDS);
+        change.whenComplete((any, error) -> {
+            timer.cancel(false);
+            all.remove(change);
+            if (all.isEmpty()) {
+                waiting.remove(snapshot);
+            }
+        });
         return change;
     }
 
@@ -186,24 +169,15 @@ public final class ConsulApi implements RequestHandler {
         RecentLookups.record(context.node().catalog(), read.snapshot);
         IndexedSnapshot snapshot = snapshots.get(query.snapshot(read.snapshot));
         if (!completeness.isComplete() && read.canWait && snapshot.entries.isEmpty()) {
-            throw new HttpStatusException(
-                    503, "This bridge has not found its cluster yet. See its log.");
+            throw new HttpStatusException(503, "This bridge has not found its cluster yet. See its log.");
         }
-        Function<List<ConsulEntry>, String> body =
-                all ->
-                        read.body.apply(
-                                all.stream()
-                                        .filter(query::matches)
-                                        .map(it -> query.site().isEmpty() ? it : it.withoutSite()));
+        Function<List<ConsulEntry>, String> body = all -> read.body.apply(
+                all.stream().filter(query::matches).map(it -> query.site().isEmpty() ? it : it.withoutSite()));
         if (!read.canWait) {
             return Response.json(body.apply(snapshot.entries));
         }
-        List<Object> key =
-                List.of(
-                        String.join("/", path).toLowerCase(Locale.ROOT),
-                        query.tags(),
-                        query.onlyPassing(),
-                        datacenters.own());
+        List<Object> key = List.of(
+                String.join("/", path).toLowerCase(Locale.ROOT), query.tags(), query.onlyPassing(), datacenters.own());
         return snapshot.answer(key, body);
     }
 
@@ -225,17 +199,16 @@ public final class ConsulApi implements RequestHandler {
             case "catalog/nodes" -> ofAll(this::nodes);
             case "catalog/datacenters" -> fixed(ConsulJson.texts(datacenters.all()));
             case "agent/services" ->
-                    new Read(
-                            SnapshotCache.ALL,
-                            Set.of(),
-                            false,
-                            all -> json.byId(all.toList()).toString());
+                new Read(
+                        SnapshotCache.ALL,
+                        Set.of(),
+                        false,
+                        all -> json.byId(all.toList()).toString());
             case "agent/self" -> fixed(json.self(self));
             case "status/leader" -> fixed(new JsonPrimitive(self));
             case "status/peers" -> fixed(ConsulJson.texts(List.of(self)));
             case "health/service", "health/checks", "health/state", "catalog/service" ->
-                    throw new HttpStatusException(
-                            400, "The name at the end of the path is missing.");
+                throw new HttpStatusException(400, "The name at the end of the path is missing.");
             default -> throw notSupported(request);
         };
     }
@@ -248,28 +221,15 @@ public final class ConsulApi implements RequestHandler {
         ConsulJson json = json();
         return switch (route(request)) {
             case "health/service" ->
-                    new Read(
-                            name,
-                            Set.of("tag", "passing"),
-                            true,
-                            all -> array(all.map(json::health)));
-            case "health/checks" ->
-                    new Read(name, Set.of(), true, all -> array(all.map(json::check)));
-            case "catalog/service" ->
-                    new Read(name, Set.of("tag"), true, all -> array(all.map(json::catalog)));
+                new Read(name, Set.of("tag", "passing"), true, all -> array(all.map(json::health)));
+            case "health/checks" -> new Read(name, Set.of(), true, all -> array(all.map(json::check)));
+            case "catalog/service" -> new Read(name, Set.of("tag"), true, all -> array(all.map(json::catalog)));
             case "health/state" -> {
                 if (!STATES.contains(name)) {
-                    throw new HttpStatusException(
-                            400, "The state must be any, passing, warning or critical.");
+                    throw new HttpStatusException(400, "The state must be any, passing, warning or critical.");
                 }
-                yield ofAll(
-                        all ->
-                                array(
-                                        all.filter(
-                                                        it ->
-                                                                name.equals("any")
-                                                                        || name.equals(it.status()))
-                                                .map(json::check)));
+                yield ofAll(all -> array(all.filter(it -> name.equals("any") || name.equals(it.status()))
+                        .map(json::check)));
             }
             default -> throw notSupported(request);
         };
@@ -304,13 +264,11 @@ public final class ConsulApi implements RequestHandler {
             reason =
                     "This bridge does not register by Consul's API: switch the client's registration off, and register the program with `gossip agent --service`.";
         } else if (area.matches("agent|catalog|health|status")) {
-            reason =
-                    "This bridge does not have this route: read instances with GET /v1/health/service/NAME.";
+            reason = "This bridge does not have this route: read instances with GET /v1/health/service/NAME.";
         } else {
-            reason =
-                    "This bridge only lists services and has no /v1/"
-                            + area
-                            + ": switch that feature off in the client, or keep Consul for it.";
+            reason = "This bridge only lists services and has no /v1/"
+                    + area
+                    + ": switch that feature off in the client, or keep Consul for it.";
         }
         return new HttpStatusException(501, reason);
     }

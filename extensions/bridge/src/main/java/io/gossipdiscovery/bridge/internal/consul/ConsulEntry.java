@@ -5,15 +5,13 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.model.Instance;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An instance as Consul's clients see it.
@@ -39,25 +37,17 @@ record ConsulEntry(
         // Traefik would mix up their health checks.
         Map<List<String>, ConsulEntry> all = new LinkedHashMap<>();
         selection.entries().forEach(it -> of(service, it, tags, null).addTo(all));
-        selection
-                .leftOut()
-                .forEach(
-                        (it, reason) -> {
-                            if (it.isRegistered() || it.isExternal()) {
-                                of(service, it, tags, reason).addTo(all);
-                            }
-                        });
+        selection.leftOut().forEach((it, reason) -> {
+            if (it.isRegistered() || it.isExternal()) {
+                of(service, it, tags, reason).addTo(all);
+            }
+        });
         return List.copyOf(all.values());
     }
 
-    private static ConsulEntry of(
-            String service, CatalogEntry it, ServiceTags tags, @Nullable InstanceState leftOut) {
+    private static ConsulEntry of(String service, CatalogEntry it, ServiceTags tags, @Nullable InstanceState leftOut) {
         return new ConsulEntry(
-                service,
-                RemoteInstances.shown(service, it.instance()),
-                tags.of(service, it),
-                it.site(),
-                leftOut);
+                service, RemoteInstances.shown(service, it.instance()), tags.of(service, it), it.site(), leftOut);
     }
 
     /**
@@ -75,14 +65,9 @@ record ConsulEntry(
     private void addTo(Map<List<String>, ConsulEntry> all) {
         ConsulEntry first = all.putIfAbsent(List.of(node(), instance.id()), this);
         if (first != null && first.instance.port() != instance.port()) {
-            String id =
-                    UUID.nameUUIDFromBytes(
-                                    (instance.id() + ":" + instance.port())
-                                            .getBytes(StandardCharsets.UTF_8))
-                            .toString();
-            all.putIfAbsent(
-                    List.of(node(), id),
-                    new ConsulEntry(service, instance.withId(id), tags, site, leftOut));
+            String id = UUID.nameUUIDFromBytes((instance.id() + ":" + instance.port()).getBytes(StandardCharsets.UTF_8))
+                    .toString();
+            all.putIfAbsent(List.of(node(), id), new ConsulEntry(service, instance.withId(id), tags, site, leftOut));
         }
     }
 

@@ -3,10 +3,8 @@ package io.gossipdiscovery.bridge.internal.consul;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.model.Instance;
-
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;

@@ -4,9 +4,6 @@ import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.runtime.Datacenters;
 import io.gossipdiscovery.model.ServiceName;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +12,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The query parameters of a request to Consul's API.
@@ -26,8 +24,7 @@ import java.util.stream.Collectors;
  *     selects none. Without a site, the response lists the instances that callers should currently
  *     use, which may run in any site
  */
-record ConsulQuery(
-        long index, Duration maxWait, Set<String> tags, boolean onlyPassing, String site) {
+record ConsulQuery(long index, Duration maxWait, Set<String> tags, boolean onlyPassing, String site) {
     private static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
 
     /**
@@ -44,8 +41,7 @@ record ConsulQuery(
     private static final Set<String> UNSUPPORTED =
             Set.of("filter", "node-meta", "ns", "partition", "peer", "sameness-group");
 
-    private static final Pattern TIME =
-            Pattern.compile("(\\d{1,18}(?:\\.\\d{1,18})?)(ns|us|µs|ms|s|m|h)");
+    private static final Pattern TIME = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,18})?)(ns|us|µs|ms|s|m|h)");
     private static final Map<String, Double> NANOS =
             Map.of("ns", 1.0, "us", 1e3, "µs", 1e3, "ms", 1e6, "s", 1e9, "m", 60e9, "h", 3600e9);
 
@@ -60,8 +56,7 @@ record ConsulQuery(
         request.query().forEach((name, values) -> values.forEach(it -> check(name, it)));
         for (String header : List.of("X-Consul-Namespace", "X-Consul-Partition")) {
             if (!request.header(header).isEmpty()) {
-                throw new HttpStatusException(
-                        400, "This bridge does not support " + header + ": leave it out.");
+                throw new HttpStatusException(400, "This bridge does not support " + header + ": leave it out.");
             }
         }
         return new ConsulQuery(
@@ -99,8 +94,7 @@ record ConsulQuery(
     private static void check(String name, String value) {
         if (UNSUPPORTED.contains(name) && !value.isEmpty()) {
             throw new HttpStatusException(
-                    400,
-                    "This bridge does not support the parameter '" + name + "': leave it out.");
+                    400, "This bridge does not support the parameter '" + name + "': leave it out.");
         }
     }
 
@@ -108,8 +102,7 @@ record ConsulQuery(
         try {
             return text == null || text.isEmpty() ? 0 : Long.parseUnsignedLong(text);
         } catch (NumberFormatException e) {
-            throw new HttpStatusException(
-                    400, "Invalid index: send the X-Consul-Index of the last answer.");
+            throw new HttpStatusException(400, "Invalid index: send the X-Consul-Index of the last answer.");
         }
     }
 
@@ -122,28 +115,22 @@ record ConsulQuery(
         Matcher part = TIME.matcher(text);
         for (int at = 0; at < text.length(); at = part.end()) {
             if (!part.region(at, text.length()).lookingAt()) {
-                throw new HttpStatusException(
-                        400, "Invalid wait time: write one such as 500ms, 30s or 5m.");
+                throw new HttpStatusException(400, "Invalid wait time: write one such as 500ms, 30s or 5m.");
             }
             nanos += Double.parseDouble(part.group(1)) * NANOS.getOrDefault(part.group(2), 0.0);
         }
-        return nanos == 0
-                ? DEFAULT_WAIT
-                : Duration.ofNanos(Math.min((long) nanos, MAX_WAIT.toNanos()));
+        return nanos == 0 ? DEFAULT_WAIT : Duration.ofNanos(Math.min((long) nanos, MAX_WAIT.toNanos()));
     }
 
     private static boolean onlyPassing(@Nullable String text) {
         return switch (text == null ? "false" : text.toLowerCase(Locale.ROOT)) {
             case "", "1", "t", "true" -> true;
             case "0", "f", "false" -> false;
-            default ->
-                    throw new HttpStatusException(
-                            400, "Invalid value for ?passing: write true or false.");
+            default -> throw new HttpStatusException(400, "Invalid value for ?passing: write true or false.");
         };
     }
 
     boolean matches(ConsulEntry entry) {
-        return (!onlyPassing || entry.isPassing())
-                && tags.stream().allMatch(tag -> ConsulTags.has(entry.tags(), tag));
+        return (!onlyPassing || entry.isPassing()) && tags.stream().allMatch(tag -> ConsulTags.has(entry.tags(), tag));
     }
 }

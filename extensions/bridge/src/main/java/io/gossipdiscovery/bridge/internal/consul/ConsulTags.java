@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bridge.internal.consul;
 
 import io.gossipdiscovery.model.Instance;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

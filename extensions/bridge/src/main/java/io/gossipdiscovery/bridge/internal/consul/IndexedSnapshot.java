@@ -2,7 +2,6 @@ package io.gossipdiscovery.bridge.internal.consul;
 
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.internal.common.LruMap;
-
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -28,10 +27,9 @@ final class IndexedSnapshot {
     Response answer(Object key, Function<List<ConsulEntry>, String> json) {
         return answers.computeIfAbsent(
                 key,
-                any ->
-                        Response.json(json.apply(entries))
-                                .withHeader("X-Consul-Index", Long.toString(index))
-                                .withHeader("X-Consul-KnownLeader", "true")
-                                .withHeader("X-Consul-LastContact", "0"));
+                any -> Response.json(json.apply(entries))
+                        .withHeader("X-Consul-Index", Long.toString(index))
+                        .withHeader("X-Consul-KnownLeader", "true")
+                        .withHeader("X-Consul-LastContact", "0"));
     }
 }

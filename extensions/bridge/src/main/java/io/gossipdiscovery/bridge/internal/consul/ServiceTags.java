@@ -6,7 +6,6 @@ import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.Instance;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -50,12 +49,13 @@ public final class ServiceTags {
     }
 
     private void remember(String service, Selection selection) {
-        List<Instance> local =
-                (selection.entries().isEmpty() ? selection.leftOut().keySet() : selection.entries())
-                        .stream()
-                                .filter(it -> it.site().isEmpty())
-                                .map(CatalogEntry::instance)
-                                .toList();
+        List<Instance> local = (selection.entries().isEmpty()
+                        ? selection.leftOut().keySet()
+                        : selection.entries())
+                .stream()
+                        .filter(it -> it.site().isEmpty())
+                        .map(CatalogEntry::instance)
+                        .toList();
         if (local.isEmpty()) {
             return;
         }

@@ -6,9 +6,6 @@ import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.ServiceName;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Caches the instances of each service together with a Consul index, which increases whenever the
@@ -107,12 +105,11 @@ final class SnapshotCache {
                 ended.remove(key);
             }
         }
-        services.forEach(
-                (key, service) -> {
-                    changed.add(key);
-                    changedLists.addAll(service.lists);
-                    ended.put(key, next);
-                });
+        services.forEach((key, service) -> {
+            changed.add(key);
+            changedLists.addAll(service.lists);
+            ended.put(key, next);
+        });
         services = latest;
         for (String list : changedLists) {
             lists.remove(list);
@@ -137,16 +134,11 @@ final class SnapshotCache {
                 all.add(new Source(name, router.select(catalog, name), in));
             }
         }
-        listed.forEach(
-                name -> all.add(new Source(name, router.select(catalog, name), Set.of(ALL))));
+        listed.forEach(name -> all.add(new Source(name, router.select(catalog, name), Set.of(ALL))));
         if (home.isPresent()) {
             Set<String> in = Set.of(ServiceName.inSite(ALL, home.get()));
             for (String name : listed) {
-                all.add(
-                        new Source(
-                                ServiceName.inSite(name, home.get()),
-                                here.select(catalog, name),
-                                in));
+                all.add(new Source(ServiceName.inSite(name, home.get()), here.select(catalog, name), in));
             }
         }
         return all;
@@ -175,13 +167,12 @@ final class SnapshotCache {
             return known;
         }
         boolean isList = name.equals(ALL) || name.startsWith(ServiceName.inSite(ALL, ""));
-        List<ConsulEntry> entries =
-                !isList
-                        ? List.of()
-                        : services.values().stream()
-                                .filter(it -> it.lists.contains(name))
-                                .flatMap(it -> it.snapshot.entries.stream())
-                                .toList();
+        List<ConsulEntry> entries = !isList
+                ? List.of()
+                : services.values().stream()
+                        .filter(it -> it.lists.contains(name))
+                        .flatMap(it -> it.snapshot.entries.stream())
+                        .toList();
         IndexedSnapshot made = new IndexedSnapshot(ended.getOrDefault(name, firstIndex), entries);
         if (!entries.isEmpty()) {
             lists.put(name, made);

@@ -9,24 +9,6 @@ import io.gossipdiscovery.bridge.internal.runtime.DnsCache;
 import io.gossipdiscovery.bridge.internal.runtime.RemoteInstances;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
-
-import org.jspecify.annotations.Nullable;
-import org.xbill.DNS.AAAARecord;
-import org.xbill.DNS.ARecord;
-import org.xbill.DNS.DClass;
-import org.xbill.DNS.Flags;
-import org.xbill.DNS.Header;
-import org.xbill.DNS.Message;
-import org.xbill.DNS.Name;
-import org.xbill.DNS.OPTRecord;
-import org.xbill.DNS.Opcode;
-import org.xbill.DNS.Rcode;
-import org.xbill.DNS.Record;
-import org.xbill.DNS.SOARecord;
-import org.xbill.DNS.SRVRecord;
-import org.xbill.DNS.Section;
-import org.xbill.DNS.Type;
-
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -44,6 +26,22 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.xbill.DNS.AAAARecord;
+import org.xbill.DNS.ARecord;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Header;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.OPTRecord;
+import org.xbill.DNS.Opcode;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.SRVRecord;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
 
 /** Builds the responses to DNS queries. Queries are never forwarded to another server. */
 public final class DnsAnswers {
@@ -111,35 +109,24 @@ public final class DnsAnswers {
         completeness = new CatalogCompleteness(context.node());
         zone = new DnsZone(context.node(), context.config());
         domain = Name.fromConstantString(context.config().domain() + ".");
-        soa =
-                new SOARecord(
-                        domain,
-                        DClass.IN,
-                        TTL_SECONDS,
-                        name("ns"),
-                        name("hostmaster"),
-                        1,
-                        3600,
-                        600,
-                        86_400,
-                        TTL_SECONDS);
+        soa = new SOARecord(
+                domain, DClass.IN, TTL_SECONDS, name("ns"), name("hostmaster"), 1, 3600, 600, 86_400, TTL_SECONDS);
     }
 
     /** Begins to look up the host names of instances before a client asks for them. */
     public Subscription watch() {
         GossipDiscovery node = context.node();
-        Subscription watcher =
-                node.watch(
-                        node::catalog,
-                        catalog -> {
-                            zone.update(catalog);
-                            List<Instance> all = new ArrayList<>();
-                            for (String service : RemoteInstances.withUnlisted(catalog)) {
-                                all.addAll(node.select(service).instances());
-                            }
-                            lookUpNewHosts(all);
-                        },
-                        context.loop());
+        Subscription watcher = node.watch(
+                node::catalog,
+                catalog -> {
+                    zone.update(catalog);
+                    List<Instance> all = new ArrayList<>();
+                    for (String service : RemoteInstances.withUnlisted(catalog)) {
+                        all.addAll(node.select(service).instances());
+                    }
+                    lookUpNewHosts(all);
+                },
+                context.loop());
         return () -> {
             watcher.close();
             resolver.close();
@@ -175,8 +162,7 @@ public final class DnsAnswers {
         Message query = parse(header, packet);
         if (query == null) {
             context.counters().add(Count.DNS_INVALID);
-            answer.getHeader()
-                    .setRcode(header.getOpcode() == Opcode.QUERY ? Rcode.FORMERR : Rcode.NOTIMP);
+            answer.getHeader().setRcode(header.getOpcode() == Opcode.QUERY ? Rcode.FORMERR : Rcode.NOTIMP);
             return answer.toWire();
         }
         context.counters().add(Count.DNS_QUERIES);
@@ -187,8 +173,7 @@ public final class DnsAnswers {
             // Answer any EDNS version other than 0 with the error BADVERS, whose upper bits go into
             // the OPT record (RFC 6891).
             int upperBits = edns.getVersion() == 0 ? 0 : Rcode.BADVERS >> 4;
-            answer.addRecord(
-                    new OPTRecord(Transport.UDP.maxBytes, upperBits, 0), Section.ADDITIONAL);
+            answer.addRecord(new OPTRecord(Transport.UDP.maxBytes, upperBits, 0), Section.ADDITIONAL);
         }
         if (edns == null || edns.getVersion() == 0) {
             answer.getHeader().setRcode(fill(answer, maxBytes));
@@ -223,9 +208,7 @@ public final class DnsAnswers {
         }
         try {
             Message query = new Message(packet);
-            return query.getQuestion() != null && (additional == 0 || query.getOPT() != null)
-                    ? query
-                    : null;
+            return query.getQuestion() != null && (additional == 0 || query.getOPT() != null) ? query : null;
         } catch (IOException | RuntimeException e) { // dnsjava throws both for bad records
             return null;
         }
@@ -244,10 +227,7 @@ public final class DnsAnswers {
         Record question = answer.getQuestion();
         Name name = question.getName();
         int type = question.getType();
-        if (!name.subdomain(domain)
-                || question.getDClass() != DClass.IN
-                || type == Type.AXFR
-                || type == Type.IXFR) {
+        if (!name.subdomain(domain) || question.getDClass() != DClass.IN || type == Type.AXFR || type == Type.IXFR) {
             return Rcode.REFUSED;
         }
         if (!isReady.getAsBoolean()) {
@@ -279,9 +259,7 @@ public final class DnsAnswers {
         List<String> labels = new ArrayList<>();
         for (int i = 0; i < name.labels() - domain.labels(); i++) {
             byte[] label = name.getLabel(i); // the first byte is the length
-            labels.add(
-                    new String(label, 1, label.length - 1, StandardCharsets.UTF_8)
-                            .toLowerCase(Locale.ROOT));
+            labels.add(new String(label, 1, label.length - 1, StandardCharsets.UTF_8).toLowerCase(Locale.ROOT));
         }
         return labels;
     }
@@ -317,9 +295,7 @@ public final class DnsAnswers {
             Record record;
             if (type == Type.SRV) {
                 Name target = name(HexFormat.of().formatHex(address.getAddress()) + ".addr");
-                record =
-                        new SRVRecord(
-                                name, DClass.IN, TTL_SECONDS, 1, 1, instance.getPort(), target);
+                record = new SRVRecord(name, DClass.IN, TTL_SECONDS, 1, 1, instance.getPort(), target);
             } else if (isNew && isAsked(type, address)) {
                 record = record(name, address);
             } else {

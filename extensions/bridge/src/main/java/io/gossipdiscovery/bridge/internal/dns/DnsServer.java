@@ -22,10 +22,6 @@ import io.netty.channel.socket.DatagramPacket;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,6 +29,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /** Serves DNS by UDP and TCP on one port. */
 public final class DnsServer {
@@ -72,8 +70,7 @@ public final class DnsServer {
      * @param workBurst how much processing time a client address may use at once
      */
     public record Limits(int connections, long unsentBytes, Duration idleTime, Duration workBurst) {
-        public static final Limits STANDARD =
-                new Limits(512, 4 << 20, Duration.ofSeconds(30), Duration.ofSeconds(1));
+        public static final Limits STANDARD = new Limits(512, 4 << 20, Duration.ofSeconds(30), Duration.ofSeconds(1));
     }
 
     private final BridgeContext context;
@@ -111,17 +108,15 @@ public final class DnsServer {
     @SuppressWarnings("deprecation") // RCVBUF_ALLOCATOR has no replacement in Netty 4.1.
     public InetSocketAddress listen(InetSocketAddress address) {
         for (int attempt = 1; ; attempt++) {
-            ChannelFuture udp =
-                    new Bootstrap()
-                            .group(context.loop())
-                            .channel(NioDatagramChannel.class)
-                            .option(ChannelOption.SO_RCVBUF, UDP_BUFFER_BYTES)
-                            .option(
-                                    ChannelOption.RCVBUF_ALLOCATOR,
-                                    new FixedRecvByteBufAllocator(MAX_QUERY_BYTES)
-                                            .maxMessagesPerRead(UDP_READS_AT_ONCE))
-                            .handler(new Udp())
-                            .bind(address);
+            ChannelFuture udp = new Bootstrap()
+                    .group(context.loop())
+                    .channel(NioDatagramChannel.class)
+                    .option(ChannelOption.SO_RCVBUF, UDP_BUFFER_BYTES)
+                    .option(
+                            ChannelOption.RCVBUF_ALLOCATOR,
+                            new FixedRecvByteBufAllocator(MAX_QUERY_BYTES).maxMessagesPerRead(UDP_READS_AT_ONCE))
+                    .handler(new Udp())
+                    .bind(address);
             InetSocketAddress bound = ServerPorts.await(Api.DNS, address, udp);
             try {
                 return ServerPorts.listen(Api.DNS, bound, context.loop(), this::accept);
@@ -147,12 +142,9 @@ public final class DnsServer {
             if (answer != null) {
                 if (transport == Transport.UDP) {
                     amplifiedBytes.spend(
-                            client,
-                            Math.max(0, answer.length - packet.content().readableBytes()),
-                            System.nanoTime());
+                            client, Math.max(0, answer.length - packet.content().readableBytes()), System.nanoTime());
                 }
-                channel.writeAndFlush(
-                        new DatagramPacket(Unpooled.wrappedBuffer(answer), packet.sender()));
+                channel.writeAndFlush(new DatagramPacket(Unpooled.wrappedBuffer(answer), packet.sender()));
             }
         }
 
@@ -166,9 +158,7 @@ public final class DnsServer {
         if (client.isLoopbackAddress()) {
             return Transport.UDP_ON_LOOPBACK;
         }
-        return amplifiedBytes.isExceeded(client, System.nanoTime())
-                ? Transport.UDP_RATE_LIMITED
-                : Transport.UDP;
+        return amplifiedBytes.isExceeded(client, System.nanoTime()) ? Transport.UDP_RATE_LIMITED : Transport.UDP;
     }
 
     /**
@@ -190,12 +180,9 @@ public final class DnsServer {
     }
 
     private void accept(Channel channel) {
-        channel.config()
-                .setRecvByteBufAllocator(
-                        new FixedRecvByteBufAllocator(READ_BYTES).maxMessagesPerRead(1));
+        channel.config().setRecvByteBufAllocator(new FixedRecvByteBufAllocator(READ_BYTES).maxMessagesPerRead(1));
         Tcp tcp = new Tcp(channel);
-        channel.pipeline()
-                .addLast(new LengthFieldBasedFrameDecoder(MAX_QUERY_BYTES, 0, 2, 0, 2), tcp);
+        channel.pipeline().addLast(new LengthFieldBasedFrameDecoder(MAX_QUERY_BYTES, 0, 2, 0, 2), tcp);
         tcp.awaitQuery();
         channel.closeFuture().addListener(closed -> tcp.forget());
     }
@@ -216,8 +203,7 @@ public final class DnsServer {
             forget();
             connections.put(client, channel, 1);
             Runnable close = channel::close;
-            timeout =
-                    context.loop().schedule(close, limits.idleTime.toNanos(), TimeUnit.NANOSECONDS);
+            timeout = context.loop().schedule(close, limits.idleTime.toNanos(), TimeUnit.NANOSECONDS);
         }
 
         void forget() {
@@ -235,12 +221,10 @@ public final class DnsServer {
                 return;
             }
             awaitQuery();
-            ChannelFuture written =
-                    channel.writeAndFlush(
-                            channel.alloc()
-                                    .buffer(2 + answer.length)
-                                    .writeShort(answer.length)
-                                    .writeBytes(answer));
+            ChannelFuture written = channel.writeAndFlush(channel.alloc()
+                    .buffer(2 + answer.length)
+                    .writeShort(answer.length)
+                    .writeBytes(answer));
             if (!written.isDone()) {
                 // Count at least READ_BYTES against the limit on unsent data, because even a tiny
                 // queued response has a memory overhead.
@@ -279,11 +263,8 @@ public final class DnsServer {
         ThreadFailureGuard.reportIfFatal(cause);
         if (cause instanceof DecoderException) {
             context.counters().add(Count.DNS_INVALID);
-        } else if (!(cause instanceof IOException)
-                && context.counters().add(Count.DNS_ERRORS) == 1) {
-            log.error(
-                    "The bridge could not answer a DNS query. Further cases are only counted",
-                    cause);
+        } else if (!(cause instanceof IOException) && context.counters().add(Count.DNS_ERRORS) == 1) {
+            log.error("The bridge could not answer a DNS query. Further cases are only counted", cause);
         }
     }
 }

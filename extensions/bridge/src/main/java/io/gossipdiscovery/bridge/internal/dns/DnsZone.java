@@ -11,15 +11,13 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ServiceName;
-
-import org.jspecify.annotations.Nullable;
-
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves the DNS names in the bridge's domain. They follow Consul's scheme:
@@ -102,7 +100,8 @@ final class DnsZone {
         // recognize it. Treat the last label as a datacenter only if it follows such a keyword, as
         // in orders.service.west, or if it is the only label.
         return labels.size() == 1
-                        || labels.size() > 1 && KIND.matcher(last(front(labels))).matches()
+                        || labels.size() > 1
+                                && KIND.matcher(last(front(labels))).matches()
                 ? datacenters.siteOf(last(labels))
                 : null;
     }
@@ -122,12 +121,9 @@ final class DnsZone {
             String service = String.join(".", front(labels));
             String tag = last(labels).substring(1);
             if (!service.startsWith("_")) {
-                return service.isEmpty() || isEndOfService(service)
-                        ? Nothing.PARENT
-                        : Nothing.UNKNOWN;
+                return service.isEmpty() || isEndOfService(service) ? Nothing.PARENT : Nothing.UNKNOWN;
             }
-            List<Instance> all =
-                    instances(tag.equals("tcp") ? "" : tag, service.substring(1), site);
+            List<Instance> all = instances(tag.equals("tcp") ? "" : tag, service.substring(1), site);
             return all.isEmpty() ? Nothing.UNKNOWN : new Instances(all);
         }
         // Both a tag and a service name may contain dots, so try every split, starting with the
@@ -161,18 +157,17 @@ final class DnsZone {
         ServiceName name = ServiceName.parse(nameIn(service, site));
         List<CatalogEntry> found = node.select(name.toString()).entries();
         Catalog catalog = node.catalog();
-        boolean isFormerHome =
-                found.isEmpty()
-                        && catalog.home().isEmpty()
-                        && datacenters.home().isPresent()
-                        && datacenters.home().equals(name.site());
+        boolean isFormerHome = found.isEmpty()
+                && catalog.home().isEmpty()
+                && datacenters.home().isPresent()
+                && datacenters.home().equals(name.site());
         return isFormerHome ? here.select(catalog, name.service()).entries() : found;
     }
 
     private boolean isEndOfService(String end) {
         return RemoteInstances.withUnlisted(node.catalog()).stream()
-                .anyMatch(
-                        it -> endsWith(it, end) || endsWith(ServiceName.parse(it).service(), end));
+                .anyMatch(it ->
+                        endsWith(it, end) || endsWith(ServiceName.parse(it).service(), end));
     }
 
     private boolean isEndOfTag(String end, String service, String site) {

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bridge.internal.dns;
 
 import io.gossipdiscovery.internal.common.LruMap;
-
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 

@@ -2,11 +2,9 @@ package io.gossipdiscovery.bridge.internal.http;
 
 import io.gossipdiscovery.bridge.internal.access.Tokens;
 import io.netty.util.NetUtil;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether an HTTP request is allowed on one of the bridge's ports, for example by checking
@@ -47,22 +45,21 @@ public final class AccessCheck {
      *
      * @throws HttpStatusException if the client is not allowed to use the port
      */
-    @Nullable String admit(Request request) {
+    @Nullable
+    String admit(Request request) {
         if (request.isHealthCheck()) {
             return null;
         }
         // Reject requests from web pages. Browsers send an Origin header with every request that is
         // not GET or HEAD.
         if (request.head().headers().contains("Origin")) {
-            throw new HttpStatusException(
-                    403, "Web pages may not use this port: the request has an Origin header.");
+            throw new HttpStatusException(403, "Web pages may not use this port: the request has an Origin header.");
         }
         // Check the Host header to prevent DNS rebinding: a web page whose name resolves to
         // 127.0.0.1 could send GET requests without an Origin header.
         if (checksHost && !isLocalName(request.header("Host"))) {
             throw new HttpStatusException(
-                    403,
-                    "Call this port as localhost or by its IP address, or give the bridge a token file.");
+                    403, "Call this port as localhost or by its IP address, or give the bridge a token file.");
         }
         if (tokens == null) {
             return this == KEY_IN_BODY ? null : Request.addressOf(request.connection());

@@ -1,10 +1,8 @@
 package io.gossipdiscovery.bridge.internal.http;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-
 import io.gossipdiscovery.bridge.internal.runtime.FairLimit;
 import io.gossipdiscovery.model.Subscription;
-
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.HashMap;
@@ -51,11 +49,9 @@ public final class ConnectionQuotas {
          * the file descriptors.
          */
         public static Limits standard() {
-            long files =
-                    ManagementFactory.getOperatingSystemMXBean()
-                                    instanceof UnixOperatingSystemMXBean unix
-                            ? unix.getMaxFileDescriptorCount()
-                            : -1;
+            long files = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                    ? unix.getMaxFileDescriptorCount()
+                    : -1;
             long byHeap = Math.min(10_000, Runtime.getRuntime().maxMemory() / 4 / CONNECTION_BYTES);
             int connections = (int) (files > 0 ? Math.min(byHeap, files / 2) : byHeap);
             return new Limits(
@@ -87,12 +83,9 @@ public final class ConnectionQuotas {
         this.limits = limits;
         open = new FairLimit<>(limits.connections, HttpConnection::drop);
         strangers = new FairLimit<>(limits.strangers, HttpConnection::drop);
-        unsentBytes =
-                new FairLimit<>(
-                        limits.unsentBytes,
-                        it ->
-                                List.copyOf(readers.getOrDefault(it, Set.of()))
-                                        .forEach(HttpConnection::drop));
+        unsentBytes = new FairLimit<>(
+                limits.unsentBytes,
+                it -> List.copyOf(readers.getOrDefault(it, Set.of())).forEach(HttpConnection::drop));
     }
 
     /**

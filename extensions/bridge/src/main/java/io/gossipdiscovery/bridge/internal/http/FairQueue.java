@@ -3,9 +3,6 @@ package io.gossipdiscovery.bridge.internal.http;
 import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.Subscription;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -16,6 +13,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shares the time of an event loop among clients (start-time fair queueing). The next task always
@@ -58,9 +56,7 @@ final class FairQueue {
 
     /** Queues a task. Closing the result removes the task, unless it has already run. */
     Subscription submit(String tenant, Runnable task, ScheduledExecutorService loop) {
-        Backlog backlog =
-                waiting.computeIfAbsent(
-                        tenant, it -> recent.computeIfAbsent(it, any -> new Backlog()));
+        Backlog backlog = waiting.computeIfAbsent(tenant, it -> recent.computeIfAbsent(it, any -> new Backlog()));
         backlog.usedNanos = Math.max(backlog.usedNanos, floorNanos);
         backlog.tasks.add(task);
         if (nextSlice == null || nextSlice.isDone()) {
@@ -80,9 +76,7 @@ final class FairQueue {
      * that Netty handles pending I/O before the batch runs.
      */
     private void scheduleSlice(ScheduledExecutorService loop) {
-        nextSlice =
-                loop.schedule(
-                        ThreadFailureGuard.task(() -> runSlice(loop)), 0, TimeUnit.NANOSECONDS);
+        nextSlice = loop.schedule(ThreadFailureGuard.task(() -> runSlice(loop)), 0, TimeUnit.NANOSECONDS);
     }
 
     private void runSlice(ScheduledExecutorService loop) {
@@ -100,9 +94,7 @@ final class FairQueue {
 
     private void runNext() {
         Map.Entry<String, Backlog> next =
-                Collections.min(
-                        waiting.entrySet(),
-                        Comparator.comparingLong(it -> it.getValue().usedNanos));
+                Collections.min(waiting.entrySet(), Comparator.comparingLong(it -> it.getValue().usedNanos));
         Backlog backlog = next.getValue();
         Runnable task = backlog.tasks.iterator().next();
         remove(next.getKey(), backlog, task);

@@ -32,10 +32,6 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.stream.ChunkedStream;
 import io.netty.handler.stream.ChunkedWriteHandler;
 import io.netty.util.ReferenceCountUtil;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -46,6 +42,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * Serves one HTTP connection, one request at a time. If a client pipelines requests, the connection
@@ -147,11 +145,10 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
             return;
         }
         cancelTimeout();
-        enqueue(
-                () -> {
-                    closeAfter(connections.limits.requestTime());
-                    step.run();
-                });
+        enqueue(() -> {
+            closeAfter(connections.limits.requestTime());
+            step.run();
+        });
     }
 
     /** Begins to serve the channel. */
@@ -163,8 +160,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
                         new HttpServerExpectContinueHandler(),
                         new ChunkedWriteHandler(),
                         this);
-        channel.config()
-                .setWriteBufferWaterMark(new WriteBufferWaterMark(CHUNK_BYTES / 2, CHUNK_BYTES));
+        channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(CHUNK_BYTES / 2, CHUNK_BYTES));
         closeAfter(connections.limits.requestTime());
         channel.closeFuture().addListener(closed -> closed());
         attributeTo(null);
@@ -192,8 +188,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     }
 
     private void countMemory() {
-        int bytes =
-                Math.max(keptBytes, HEAP_PER_BYTE * requestBytes + HEAP_PER_LINE * requestLines);
+        int bytes = Math.max(keptBytes, HEAP_PER_BYTE * requestBytes + HEAP_PER_LINE * requestLines);
         bytes += channel.pipeline().get(SslHandler.class) == null ? 0 : TLS_BYTES;
         if (channel.isOpen()) {
             connections.open.put(account(), this, 1 + bytes / ConnectionQuotas.CONNECTION_BYTES);
@@ -205,11 +200,10 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
      * dropped if the connection closes first.
      */
     private void enqueue(Runnable task) {
-        Runnable queuedTask =
-                () -> {
-                    queued.remove(task);
-                    task.run();
-                };
+        Runnable queuedTask = () -> {
+            queued.remove(task);
+            task.run();
+        };
         if (channel.isOpen()) {
             queued.put(task, connections.work.submit(account(), queuedTask, channel.eventLoop()));
         }
@@ -230,11 +224,10 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
             }
             ByteBuf buffer = (ByteBuf) bytes;
             requestBytes += buffer.readableBytes();
-            buffer.forEachByte(
-                    it -> {
-                        requestLines += it == '\n' ? 1 : 0;
-                        return true;
-                    });
+            buffer.forEachByte(it -> {
+                requestLines += it == '\n' ? 1 : 0;
+                return true;
+            });
             context.fireChannelRead(bytes);
             countMemory();
         }
@@ -269,8 +262,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     private void read(HttpObject part) {
         if (part.decoderResult().isFailure()) {
             throw part.decoderResult().cause() instanceof TooLongFrameException
-                    ? new HttpStatusException(
-                            431, "The URL has more than 4 kB, or the headers more than 8 kB.")
+                    ? new HttpStatusException(431, "The URL has more than 4 kB, or the headers more than 8 kB.")
                     : new HttpStatusException(400, "This is no valid HTTP request.");
         }
         if (part instanceof HttpRequest head) {
@@ -278,8 +270,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
         }
         if (part instanceof HttpContent content) {
             if (body.size() + content.content().readableBytes() > MAX_BODY_BYTES) {
-                throw new HttpStatusException(
-                        413, "The body has more than " + MAX_BODY_BYTES + " bytes.");
+                throw new HttpStatusException(413, "The body has more than " + MAX_BODY_BYTES + " bytes.");
             }
             body.writeBytes(ByteBufUtil.getBytes(content.content()));
         }
@@ -320,14 +311,12 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
             response = CompletableFuture.failedFuture(e);
         }
         answer = response;
-        response.whenComplete(
-                (result, error) -> {
-                    if (channel.isActive()) {
-                        ThreadFailureGuard.task(
-                                        () -> send(error == null ? result : failure(error), isKept))
-                                .run();
-                    }
-                });
+        response.whenComplete((result, error) -> {
+            if (channel.isActive()) {
+                ThreadFailureGuard.task(() -> send(error == null ? result : failure(error), isKept))
+                        .run();
+            }
+        });
     }
 
     private Response failure(Throwable error) {
@@ -337,17 +326,14 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
             return refusal.response();
         }
         if (counters.add(Count.HTTP_ERRORS) == 1) {
-            log.error(
-                    "The bridge could not answer a request. Further cases are only counted", cause);
+            log.error("The bridge could not answer a request. Further cases are only counted", cause);
         }
         return Response.text(500, "The bridge has failed to answer. Its log has the cause.");
     }
 
     private void send(Response response, boolean isKept) {
         count(response.status());
-        var message =
-                new DefaultHttpResponse(
-                        HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()));
+        var message = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()));
         response.headers().forEach(message.headers()::set);
         message.headers().set("Content-Length", response.body().length);
         message.headers().set("X-Content-Type-Options", "nosniff");
@@ -372,8 +358,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     private static Object contentOf(byte[] body) {
         return body.length <= CHUNK_BYTES
                 ? new DefaultLastHttpContent(Unpooled.wrappedBuffer(body))
-                : new HttpChunkedInput(
-                        new ChunkedStream(new ByteArrayInputStream(body), CHUNK_BYTES));
+                : new HttpChunkedInput(new ChunkedStream(new ByteArrayInputStream(body), CHUNK_BYTES));
     }
 
     private void sent(boolean isKept) {

@@ -17,8 +17,7 @@ public final class HttpStatusException extends RuntimeException {
      */
     public static HttpStatusException notReady() {
         return new HttpStatusException(
-                503,
-                "This bridge does not know the services yet. It has just started, or finds no other node.");
+                503, "This bridge does not know the services yet. It has just started, or finds no other node.");
     }
 
     public Response response() {

@@ -5,9 +5,6 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.util.AttributeKey;
 import io.netty.util.NetUtil;
-
-import org.jspecify.annotations.Nullable;
-
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -16,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fully received HTTP request.
@@ -34,8 +32,7 @@ public record Request(
         Executor executor,
         Channel connection) {
 
-    private static final AttributeKey<String> IDENTIFIED =
-            AttributeKey.valueOf(Request.class, "tenant");
+    private static final AttributeKey<String> IDENTIFIED = AttributeKey.valueOf(Request.class, "tenant");
 
     private static final Pattern HEALTH_PATH = Pattern.compile("health(/liveness|/readiness)?");
 
@@ -52,27 +49,18 @@ public record Request(
      */
     public static Request of(HttpRequest head, Channel connection) {
         try {
-            var uri =
-                    new QueryStringDecoder(
-                            head.uri(), StandardCharsets.UTF_8, true, Integer.MAX_VALUE, true);
-            List<String> path =
-                    Arrays.stream(uri.rawPath().split("/"))
-                            .filter(segment -> !segment.isEmpty())
-                            .map(
-                                    segment ->
-                                            QueryStringDecoder.decodeComponent(
-                                                    segment.replace("+", "%2B")))
-                            .toList();
+            var uri = new QueryStringDecoder(head.uri(), StandardCharsets.UTF_8, true, Integer.MAX_VALUE, true);
+            List<String> path = Arrays.stream(uri.rawPath().split("/"))
+                    .filter(segment -> !segment.isEmpty())
+                    .map(segment -> QueryStringDecoder.decodeComponent(segment.replace("+", "%2B")))
+                    .toList();
             if (uri.parameters().values().stream().mapToInt(List::size).sum() > MAX_PARAMETERS) {
-                throw new HttpStatusException(
-                        400, "The URL has more than " + MAX_PARAMETERS + " parameters.");
+                throw new HttpStatusException(400, "The URL has more than " + MAX_PARAMETERS + " parameters.");
             }
             if (path.size() > MAX_SEGMENTS) {
-                throw new HttpStatusException(
-                        400, "The path has more than " + MAX_SEGMENTS + " segments.");
+                throw new HttpStatusException(400, "The path has more than " + MAX_SEGMENTS + " segments.");
             }
-            return new Request(
-                    head, path, uri.parameters(), new byte[0], Runnable::run, connection);
+            return new Request(head, path, uri.parameters(), new byte[0], Runnable::run, connection);
         } catch (IllegalArgumentException e) {
             throw new HttpStatusException(400, "The URL has a % without two hexadecimal digits.");
         }

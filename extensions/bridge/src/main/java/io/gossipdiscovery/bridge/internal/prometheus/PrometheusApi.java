@@ -1,14 +1,12 @@
 package io.gossipdiscovery.bridge.internal.prometheus;
 
 import com.google.gson.Gson;
-
 import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.answers.PrometheusTargets;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -29,22 +27,15 @@ public record PrometheusApi(RunningNode node, BooleanSupplier isReady, RequestHa
         }
         if (!request.method().equals("GET")) {
             return CompletableFuture.completedFuture(
-                    Response.text(405, "Read /prometheus with GET.")
-                            .withHeader("Allow", "GET, HEAD"));
+                    Response.text(405, "Read /prometheus with GET.").withHeader("Allow", "GET, HEAD"));
         }
         if (!Set.of("token").containsAll(request.query().keySet())) {
-            throw new HttpStatusException(
-                    400, "/prometheus has no parameters: choose targets with relabel_configs.");
+            throw new HttpStatusException(400, "/prometheus has no parameters: choose targets with relabel_configs.");
         }
         if (!isReady.getAsBoolean()) {
             throw HttpStatusException.notReady();
         }
-        return CompletableFuture.completedFuture(
-                Response.json(
-                        new Gson()
-                                .toJson(
-                                        PrometheusTargets.of(
-                                                node.diagnostics()
-                                                        .monitoredInstances(Instant.now())))));
+        return CompletableFuture.completedFuture(Response.json(
+                new Gson().toJson(PrometheusTargets.of(node.diagnostics().monitoredInstances(Instant.now())))));
     }
 }

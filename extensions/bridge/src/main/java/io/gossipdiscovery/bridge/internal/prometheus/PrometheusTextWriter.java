@@ -23,8 +23,7 @@ final class PrometheusTextWriter {
         String metric = "gossip_" + name.replace('.', '_');
         String type = name.endsWith("_total") ? "counter" : "gauge";
         StringBuilder lines =
-                byMetric.computeIfAbsent(
-                        metric, any -> new StringBuilder("# TYPE " + metric + " " + type + "\n"));
+                byMetric.computeIfAbsent(metric, any -> new StringBuilder("# TYPE " + metric + " " + type + "\n"));
         lines.append(metric).append("{gossip_cluster=").append(quoted(cluster));
         for (int i = 0; i < labels.length; i += 2) {
             lines.append(',').append(labels[i]).append('=').append(quoted(labels[i + 1]));

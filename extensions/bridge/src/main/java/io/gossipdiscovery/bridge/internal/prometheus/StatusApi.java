@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bridge.internal.prometheus;
 
 import com.google.gson.JsonObject;
-
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.Response;
@@ -11,7 +10,6 @@ import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
-
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -27,10 +25,7 @@ import java.util.function.Supplier;
  * @param others answers all other paths
  */
 public record StatusApi(
-        BridgeContext context,
-        BooleanSupplier isReady,
-        Supplier<Map<String, Long>> linkCounters,
-        RequestHandler others)
+        BridgeContext context, BooleanSupplier isReady, Supplier<Map<String, Long>> linkCounters, RequestHandler others)
         implements RequestHandler {
 
     @Override
@@ -39,10 +34,8 @@ public record StatusApi(
             return CompletableFuture.completedFuture(health(request.path().contains("liveness")));
         }
         if (request.path().equals(List.of("metrics"))) {
-            return CompletableFuture.completedFuture(
-                    Response.ok(
-                            "text/plain; version=0.0.4; charset=utf-8",
-                            metrics().getBytes(StandardCharsets.UTF_8)));
+            return CompletableFuture.completedFuture(Response.ok(
+                    "text/plain; version=0.0.4; charset=utf-8", metrics().getBytes(StandardCharsets.UTF_8)));
         }
         return others.handle(request);
     }
@@ -51,9 +44,7 @@ public record StatusApi(
     private Response health(boolean isLiveness) {
         Diagnostics diagnostics = context.node().diagnostics();
         boolean isUp =
-                context.node().isRunning()
-                        && diagnostics.failure().isEmpty()
-                        && (isLiveness || isReady.getAsBoolean());
+                context.node().isRunning() && diagnostics.failure().isEmpty() && (isLiveness || isReady.getAsBoolean());
         JsonObject json = new JsonObject();
         json.addProperty("status", isUp ? "UP" : "DOWN");
         Response answer = Response.json(json.toString());
@@ -63,20 +54,15 @@ public record StatusApi(
     private String metrics() {
         RunningNode node = context.node();
         PrometheusTextWriter out = new PrometheusTextWriter(node.cluster());
-        context.counters()
-                .snapshot()
-                .forEach((name, count) -> out.add("bridge_" + name + "_total", count));
+        context.counters().snapshot().forEach((name, count) -> out.add("bridge_" + name + "_total", count));
         linkCounters.get().forEach((name, count) -> out.add("links_" + name + "_total", count));
         out.add("bridge_ready", isReady.getAsBoolean() ? 1 : 0);
-        out.add(
-                "encryption",
-                node.diagnostics().encryption().isUnprotected() ? 1 : 0,
-                "status",
-                "unprotected");
+        out.add("encryption", node.diagnostics().encryption().isUnprotected() ? 1 : 0, "status", "unprotected");
         out.add("isolated", node.diagnostics().isIsolated() ? 1 : 0);
         for (ProblemKind kind : ProblemKind.values()) {
-            long count =
-                    node.diagnostics().problems().stream().filter(it -> it.kind() == kind).count();
+            long count = node.diagnostics().problems().stream()
+                    .filter(it -> it.kind() == kind)
+                    .count();
             if (kind.isMonitored()) {
                 out.add("problems", count, "kind", label(kind));
             }
@@ -84,13 +70,7 @@ public record StatusApi(
         for (Site site : node.catalog().sites()) {
             out.add("site_links", site.workingLinks(), "gossip_site", site.name());
             for (SiteLink.State state : SiteLink.State.values()) {
-                out.add(
-                        "site_state",
-                        site.state() == state ? 1 : 0,
-                        "gossip_site",
-                        site.name(),
-                        "state",
-                        label(state));
+                out.add("site_state", site.state() == state ? 1 : 0, "gossip_site", site.name(), "state", label(state));
             }
         }
         return out.text();

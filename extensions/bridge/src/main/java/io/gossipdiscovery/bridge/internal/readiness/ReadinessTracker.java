@@ -4,7 +4,6 @@ import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Member;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -58,7 +57,8 @@ public final class ReadinessTracker {
         // Read the status before the members. In the opposite order, the join could finish in
         // between, and an incomplete member list would be taken as complete.
         JoinStatus join = node.diagnostics().joinStatus();
-        List<Member> live = node.members().stream().filter(it -> it.status().isLive()).toList();
+        List<Member> live =
+                node.members().stream().filter(it -> it.status().isLive()).toList();
         if (live.size() == 1 && !join.isJoining() && !join.isWholeCluster()) {
             aloneNanos = System.nanoTime();
         }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.bridge.internal.runtime;
 
 import io.gossipdiscovery.internal.catalog.records.InstanceHostValidator;
 import io.gossipdiscovery.model.Address;
-
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -23,13 +22,10 @@ public final class AllowedAddresses {
      * @throws UnknownHostException if the name has no allowed address
      */
     public static List<InetAddress> of(String name, Address node) throws UnknownHostException {
-        List<InetAddress> allowed =
-                Stream.of(InetAddress.getAllByName(name))
-                        .filter(
-                                it ->
-                                        InstanceHostValidator.at(node)
-                                                .allows(Address.of(it, node.port()).host()))
-                        .toList();
+        List<InetAddress> allowed = Stream.of(InetAddress.getAllByName(name))
+                .filter(it -> InstanceHostValidator.at(node)
+                        .allows(Address.of(it, node.port()).host()))
+                .toList();
         if (allowed.isEmpty()) {
             throw new UnknownHostException(name + " has no address that other machines may use");
         }

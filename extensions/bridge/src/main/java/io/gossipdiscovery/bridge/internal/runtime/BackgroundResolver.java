@@ -2,9 +2,6 @@ package io.gossipdiscovery.bridge.internal.runtime;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.netty.util.concurrent.DefaultThreadFactory;
-
-import org.jspecify.annotations.Nullable;
-
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayDeque;
@@ -16,6 +13,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs blocking DNS lookups on daemon threads, which exist only while there is work. Each tenant
@@ -50,27 +48,26 @@ public final class BackgroundResolver implements DnsCache.Resolver, AutoCloseabl
 
     public BackgroundResolver(String threadName, Lookup lookup) {
         this.lookup = lookup;
-        threads =
-                new ThreadPoolExecutor(
-                        MAX_THREADS,
-                        MAX_THREADS,
-                        5,
-                        TimeUnit.SECONDS,
-                        new LinkedBlockingQueue<>(),
-                        new DefaultThreadFactory(threadName, true),
-                        new ThreadPoolExecutor.DiscardPolicy());
+        threads = new ThreadPoolExecutor(
+                MAX_THREADS,
+                MAX_THREADS,
+                5,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                new DefaultThreadFactory(threadName, true),
+                new ThreadPoolExecutor.DiscardPolicy());
         threads.allowCoreThreadTimeOut(true);
     }
 
     /** Returns a resolver that finds only the {@link AllowedAddresses} of instances. */
     public static BackgroundResolver forInstances(GossipDiscovery node) {
         return new BackgroundResolver(
-                "gossip-bridge-names", name -> AllowedAddresses.of(name, node.self().address()));
+                "gossip-bridge-names",
+                name -> AllowedAddresses.of(name, node.self().address()));
     }
 
     @Override
-    public synchronized void lookUp(
-            String tenant, String host, Consumer<List<InetAddress>> listener) {
+    public synchronized void lookUp(String tenant, String host, Consumer<List<InetAddress>> listener) {
         TenantQueue queue = queues.computeIfAbsent(tenant, any -> new TenantQueue());
         if (queue.waiting.size() >= MAX_WAITING) {
             listener.accept(List.of());

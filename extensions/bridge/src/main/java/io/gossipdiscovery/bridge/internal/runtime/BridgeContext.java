@@ -10,5 +10,4 @@ import io.netty.channel.EventLoop;
  * @param loop runs all handlers, timers and watchers, so their state needs no lock. It must never
  *     be blocked
  */
-public record BridgeContext(
-        RunningNode node, BridgeConfig config, EventLoop loop, BridgeCounters counters) {}
+public record BridgeContext(RunningNode node, BridgeConfig config, EventLoop loop, BridgeCounters counters) {}

@@ -3,12 +3,10 @@ package io.gossipdiscovery.bridge.internal.runtime;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Site;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Maps between site names and Consul datacenter names. Not thread-safe. */
 public final class Datacenters {

@@ -2,7 +2,6 @@ package io.gossipdiscovery.bridge.internal.runtime;
 
 import io.gossipdiscovery.internal.common.LruMap;
 import io.netty.util.NetUtil;
-
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -59,8 +59,7 @@ public final class FairLimit<T> {
         share.weight += added;
         total += added;
         while (total > limit && byItem.size() > 1) {
-            Share heaviest =
-                    Collections.max(byTenant.values(), Comparator.comparingLong(it -> it.weight));
+            Share heaviest = Collections.max(byTenant.values(), Comparator.comparingLong(it -> it.weight));
             T oldest = heaviest.items.keySet().iterator().next();
             remove(oldest);
             evict.accept(oldest);

@@ -3,7 +3,6 @@ package io.gossipdiscovery.bridge.internal.runtime;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.model.Instance;
-
 import java.util.LinkedHashSet;
 import java.util.Set;
 

@@ -13,7 +13,6 @@ import io.netty.channel.SingleThreadEventLoop;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
-
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,8 +38,7 @@ public final class ServerPorts {
     /** Creates an event loop with one daemon thread, whose channels close with it. */
     @SuppressWarnings("deprecation") // Netty 4.1 lacks the replacement
     public static EventLoopGroup newLoop(String name) {
-        EventLoopGroup thread =
-                new io.netty.channel.nio.NioEventLoopGroup(1, new DefaultThreadFactory(name, true));
+        EventLoopGroup thread = new io.netty.channel.nio.NioEventLoopGroup(1, new DefaultThreadFactory(name, true));
         SingleThreadEventLoop loop = (SingleThreadEventLoop) thread.next();
         // Close the channels explicitly, because Netty 4.2 leaves them open if the loop is shut
         // down while it runs a task.
@@ -66,24 +64,20 @@ public final class ServerPorts {
 
     /** Begins to listen by TCP. */
     @SuppressWarnings("deprecation") // Netty 4.1 lacks the new name of the option
-    public static ChannelFuture bind(
-            InetSocketAddress address, EventLoop loop, Consumer<Channel> accepted) {
-        ServerBootstrap server =
-                new ServerBootstrap()
-                        .group(loop)
-                        .channel(NioServerSocketChannel.class)
-                        .option(
-                                ChannelOption.RCVBUF_ALLOCATOR,
-                                new ServerChannelRecvByteBufAllocator()
-                                        .maxMessagesPerRead(ACCEPTS_AT_ONCE))
-                        .childOption(ChannelOption.TCP_NODELAY, true)
-                        .childHandler(
-                                new ChannelInitializer<>() {
-                                    @Override
-                                    protected void initChannel(Channel channel) {
-                                        accepted.accept(channel);
-                                    }
-                                });
+    public static ChannelFuture bind(InetSocketAddress address, EventLoop loop, Consumer<Channel> accepted) {
+        ServerBootstrap server = new ServerBootstrap()
+                .group(loop)
+                .channel(NioServerSocketChannel.class)
+                .option(
+                        ChannelOption.RCVBUF_ALLOCATOR,
+                        new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(ACCEPTS_AT_ONCE))
+                .childOption(ChannelOption.TCP_NODELAY, true)
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        accepted.accept(channel);
+                    }
+                });
         return server.bind(address);
     }
 
@@ -105,9 +99,8 @@ public final class ServerPorts {
     public static InetSocketAddress await(
             String server, String setting, InetSocketAddress address, ChannelFuture bind) {
         if (!bind.awaitUninterruptibly().isSuccess()) {
-            throw new IllegalArgumentException(
-                    "%s cannot listen at %s: %s. Set --%s to a free port of this machine."
-                            .formatted(server, text(address), bind.cause().getMessage(), setting));
+            throw new IllegalArgumentException("%s cannot listen at %s: %s. Set --%s to a free port of this machine."
+                    .formatted(server, text(address), bind.cause().getMessage(), setting));
         }
         int port = ((InetSocketAddress) bind.channel().localAddress()).getPort();
         return new InetSocketAddress(address.getAddress(), port);

@@ -23,8 +23,7 @@ public final class ThreadFailureGuard {
      * Reports a failure if the JVM may be unable to continue, such as an {@link OutOfMemoryError}.
      */
     public static void reportIfFatal(Throwable failure) {
-        if (failure instanceof VirtualMachineError
-                || failure.getCause() instanceof VirtualMachineError) {
+        if (failure instanceof VirtualMachineError || failure.getCause() instanceof VirtualMachineError) {
             report(failure);
         }
     }

@@ -7,12 +7,6 @@ import io.gossipdiscovery.bridge.internal.http.ConnectionQuotas;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.model.Instance;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.http.HttpResponse;
@@ -27,6 +21,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 class BlockingQueryTest {
     private static final String ORDERS = "/v1/health/service/orders";
@@ -57,15 +55,13 @@ class BlockingQueryTest {
     void start() {
         ConsulApi api = new ConsulApi(bridge.context, bridge.isReady::get);
         api.watch();
-        address =
-                bridge.serve(
-                        request -> {
-                            CompletableFuture<Response> answer = api.handle(request);
-                            if (!answer.isDone()) {
-                                waiting.add(answer);
-                            }
-                            return answer;
-                        });
+        address = bridge.serve(request -> {
+            CompletableFuture<Response> answer = api.handle(request);
+            if (!answer.isDone()) {
+                waiting.add(answer);
+            }
+            return answer;
+        });
         bridge.register(FIRST);
     }
 
@@ -109,9 +105,7 @@ class BlockingQueryTest {
         bridge.send("GET", ORDERS + "?index=" + index);
         CompletableFuture<Response> answer = nextWaiting();
 
-        assertWakes(
-                "/v1/health/service/stock",
-                () -> bridge.register(Instance.of("stock", "a", "127.0.0.2", 81)));
+        assertWakes("/v1/health/service/stock", () -> bridge.register(Instance.of("stock", "a", "127.0.0.2", 81)));
 
         assertThat(index(bridge.get(ORDERS))).isEqualTo(index);
         assertThat(index(bridge.get("/v1/health/service/none"))).isEqualTo(unknown);
@@ -128,8 +122,7 @@ class BlockingQueryTest {
     void traefikSeesANewAddressOrTagInWhatItWatches() throws Exception {
         assertWakes("/v1/health/state/any", () -> bridge.register(FIRST.withPort(81)));
         assertWakes(
-                "/v1/health/state/any",
-                () -> bridge.register(FIRST.withPort(81).withMetadata(Map.of("tag.0", "a"))));
+                "/v1/health/state/any", () -> bridge.register(FIRST.withPort(81).withMetadata(Map.of("tag.0", "a"))));
         assertWakes("/v1/catalog/services", () -> bridge.register(FIRST));
     }
 
@@ -178,9 +171,7 @@ class BlockingQueryTest {
     @Test
     @Tag("linux")
     void fiveThousandQueriesWaitWithoutThreadsAndShareOneAnswer() throws Exception {
-        assumeTrue(
-                ConnectionQuotas.Limits.standard().connections() > 6000,
-                "needs more file descriptors");
+        assumeTrue(ConnectionQuotas.Limits.standard().connections() > 6000, "needs more file descriptors");
         long index = index(bridge.get(ORDERS));
         ThreadCounter threads = new ThreadCounter();
         bridge.context.loop().submit(() -> threads.set(true)).sync();
@@ -201,10 +192,7 @@ class BlockingQueryTest {
             bridge.register(FIRST.withPort(4711));
 
             for (Socket socket : sockets) {
-                assertThat(
-                                new String(
-                                        socket.getInputStream().readAllBytes(),
-                                        StandardCharsets.UTF_8))
+                assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                         .contains("\"Port\":4711");
             }
             assertThat(answers).allMatch(it -> it.join() == answers.get(0).join());

@@ -5,22 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.net.http.HttpResponse;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 
 class ConsulApiTest {
     private static ServedNode bridge;
@@ -53,34 +50,30 @@ class ConsulApiTest {
     /** Returns a field of each element, such as {@code Service.ID}. */
     private static List<String> each(String path, String field) {
         return get(path).getAsJsonArray().asList().stream()
-                .map(
-                        it -> {
-                            for (String name : field.split("\\.")) {
-                                it = it.getAsJsonObject().get(name);
-                            }
-                            return it.getAsString();
-                        })
+                .map(it -> {
+                    for (String name : field.split("\\.")) {
+                        it = it.getAsJsonObject().get(name);
+                    }
+                    return it.getAsString();
+                })
                 .toList();
     }
 
     @Test
     void anInstanceHasItsTagsInNumericOrderAndTellsSpringThatItIsSecure() {
-        JsonObject service =
-                get("health/service/ORDERS")
-                        .getAsJsonArray()
-                        .get(0)
-                        .getAsJsonObject()
-                        .getAsJsonObject("Service");
+        JsonObject service = get("health/service/ORDERS")
+                .getAsJsonArray()
+                .get(0)
+                .getAsJsonObject()
+                .getAsJsonObject("Service");
 
         assertThat(service.get("Tags")).hasToString("[\"x,y\",\"Last\"]");
-        assertThat(service.get("Meta"))
-                .isEqualTo(JsonParser.parseString("{version:'1.2',zone:'eu',secure:'true'}"));
+        assertThat(service.get("Meta")).isEqualTo(JsonParser.parseString("{version:'1.2',zone:'eu',secure:'true'}"));
     }
 
     @Test
     void anInstancePassesIfItGetsCalls() {
-        assertThat(each("health/checks/orders", "Status"))
-                .containsExactly("passing", "passing", "critical");
+        assertThat(each("health/checks/orders", "Status")).containsExactly("passing", "passing", "critical");
         assertThat(each("health/state/critical", "Output"))
                 .containsExactly("Gets no calls: it is about to stop or to go out of service");
         assertThat(each("health/state/any", "ServiceID")).hasSize(4);
@@ -105,11 +98,9 @@ class ConsulApiTest {
 
     @Test
     void instancesWithOneHostOrOneIdStayApart() {
-        assertThat(each("health/service/orders", "Node.Node"))
-                .containsExactly("127.0.0.2", "::1", "127.0.0.2");
+        assertThat(each("health/service/orders", "Node.Node")).containsExactly("127.0.0.2", "::1", "127.0.0.2");
         assertThat(each("catalog/nodes", "ID")).hasSize(2).doesNotHaveDuplicates();
-        assertThat(each("catalog/service/orders?tag=last", "ServiceAddress"))
-                .containsExactly("127.0.0.2", "::1");
+        assertThat(each("catalog/service/orders?tag=last", "ServiceAddress")).containsExactly("127.0.0.2", "::1");
         assertThat(get("agent/services").getAsJsonObject().keySet()).hasSize(4);
     }
 
@@ -163,10 +154,9 @@ class ConsulApiTest {
 
     @Test
     void aNamespaceInAHeaderIsRefused() {
-        assertThat(
-                        bridge.send("GET", "/v1/catalog/services", "X-Consul-Namespace", "a")
-                                .join()
-                                .statusCode())
+        assertThat(bridge.send("GET", "/v1/catalog/services", "X-Consul-Namespace", "a")
+                        .join()
+                        .statusCode())
                 .isEqualTo(400);
     }
 
@@ -182,13 +172,7 @@ class ConsulApiTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "2s,PT2S",
-        "120000ms,PT2M",
-        "1m30.5s,PT90.5S",
-        "0s,PT5M",
-        "999999999999999999h,PT10M"
-    })
+    @CsvSource({"2s,PT2S", "120000ms,PT2M", "1m30.5s,PT90.5S", "0s,PT5M", "999999999999999999h,PT10M"})
     void theWaitIsWrittenAsInGo(String text, Duration expected) {
         assertThat(ConsulQuery.maxWait(text)).isEqualTo(expected);
     }

@@ -2,29 +2,25 @@ package io.gossipdiscovery.bridge.internal.consul;
 
 import static io.gossipdiscovery.bridge.internal.runtime.TwoSites.ORDERS_HERE;
 import static io.gossipdiscovery.bridge.internal.runtime.TwoSites.ORDERS_IN_US;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.prometheus.PrometheusApi;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.bridge.internal.runtime.TwoSites;
 import io.gossipdiscovery.model.Instance;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 class ConsulSitesTest {
     private final ServedNode bridge = TwoSites.start();
@@ -36,9 +32,7 @@ class ConsulSitesTest {
 
     private void serve(BridgeConfig config) {
         BridgeContext it = bridge.context;
-        ConsulApi api =
-                new ConsulApi(
-                        new BridgeContext(it.node(), config, it.loop(), it.counters()), () -> true);
+        ConsulApi api = new ConsulApi(new BridgeContext(it.node(), config, it.loop(), it.counters()), () -> true);
         api.watch();
         bridge.serve(new PrometheusApi(bridge.node, () -> true, api));
     }
@@ -84,10 +78,7 @@ class ConsulSitesTest {
     @Test
     void remoteInstancesBorrowTheTagsThatAllLocalOnesHad() {
         Instance canary =
-                ORDERS_HERE
-                        .withId("canary")
-                        .withPort(81)
-                        .withMetadata(Map.of("tag.0", "canary", "tag.1", "web"));
+                ORDERS_HERE.withId("canary").withPort(81).withMetadata(Map.of("tag.0", "canary", "tag.1", "web"));
         bridge.register(canary);
         assertThat(health("orders")).hasSize(2);
         bridge.node.externalInstances().deregister(canary.key());
@@ -107,20 +98,13 @@ class ConsulSitesTest {
     @Test
     void aChangeWakesOnlyTheQueriesThatListIt() {
         List<String> woken =
-                List.of(
-                        "health/service/orders?dc=us",
-                        "health/service/orders--us?stale",
-                        "catalog/services?dc=us");
+                List.of("health/service/orders?dc=us", "health/service/orders--us?stale", "catalog/services?dc=us");
         List<String> others =
-                List.of(
-                        "health/service/orders?stale",
-                        "health/state/any?stale",
-                        "catalog/services?dc=eu");
+                List.of("health/service/orders?stale", "health/state/any?stale", "catalog/services?dc=eu");
         List<Long> before = others.stream().map(this::index).toList();
-        var waiting =
-                woken.stream()
-                        .map(it -> bridge.send("GET", "/v1/" + it + "&index=" + index(it)))
-                        .toList();
+        var waiting = woken.stream()
+                .map(it -> bridge.send("GET", "/v1/" + it + "&index=" + index(it)))
+                .toList();
 
         bridge.register(ORDERS_IN_US.withPort(81));
 
@@ -130,7 +114,10 @@ class ConsulSitesTest {
     }
 
     private long index(String path) {
-        return bridge.get("/v1/" + path).headers().firstValueAsLong("X-Consul-Index").orElseThrow();
+        return bridge.get("/v1/" + path)
+                .headers()
+                .firstValueAsLong("X-Consul-Index")
+                .orElseThrow();
     }
 
     private String get(String path) {
@@ -139,18 +126,17 @@ class ConsulSitesTest {
 
     private List<String> health(String name) {
         List<String> all = new ArrayList<>();
-        for (JsonElement it :
-                JsonParser.parseString(bridge.get("/v1/health/service/" + name).body())
-                        .getAsJsonArray()) {
+        for (JsonElement it : JsonParser.parseString(
+                        bridge.get("/v1/health/service/" + name).body())
+                .getAsJsonArray()) {
             JsonObject service = it.getAsJsonObject().getAsJsonObject("Service");
-            all.add(
-                    Stream.of(
-                                    it.getAsJsonObject().getAsJsonObject("Node").get("Datacenter"),
-                                    service.get("Service"),
-                                    service.get("ID"),
-                                    service.get("Tags"))
-                            .map(part -> part.toString().replace("\"", ""))
-                            .collect(Collectors.joining(" ")));
+            all.add(Stream.of(
+                            it.getAsJsonObject().getAsJsonObject("Node").get("Datacenter"),
+                            service.get("Service"),
+                            service.get("ID"),
+                            service.get("Tags"))
+                    .map(part -> part.toString().replace("\"", ""))
+                    .collect(Collectors.joining(" ")));
         }
         return all;
     }

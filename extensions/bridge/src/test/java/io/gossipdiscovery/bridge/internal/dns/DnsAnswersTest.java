@@ -8,7 +8,13 @@ import io.gossipdiscovery.bridge.internal.runtime.Nodes;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -25,14 +31,6 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
-
 class DnsAnswersTest {
     private static ServedNode bridge;
     private static DnsAnswers answers;
@@ -47,10 +45,9 @@ class DnsAnswersTest {
                 Instance.of("orders", "c", "127.0.0.3", 80).withStatus(InstanceStatus.DOWN),
                 Instance.of("six.shop", "a", "::1", 80),
                 Instance.of("named", "a", "localhost", 80));
-        bridge.register(
-                IntStream.range(0, 200)
-                        .mapToObj(i -> Instance.of("many", "i" + i, "127.0.1." + i, 80))
-                        .toArray(Instance[]::new));
+        bridge.register(IntStream.range(0, 200)
+                .mapToObj(i -> Instance.of("many", "i" + i, "127.0.1." + i, 80))
+                .toArray(Instance[]::new));
     }
 
     @AfterAll
@@ -60,8 +57,7 @@ class DnsAnswersTest {
     }
 
     static Message query(String name, int type) {
-        return Message.newQuery(
-                Record.newRecord(Name.fromConstantString(name + "."), type, DClass.IN));
+        return Message.newQuery(Record.newRecord(Name.fromConstantString(name + "."), type, DClass.IN));
     }
 
     private static Message ask(Message query) throws IOException {
@@ -69,7 +65,10 @@ class DnsAnswersTest {
     }
 
     private static List<String> data(Message answer, int section) {
-        return answer.getSection(section).stream().map(Record::rdataToString).sorted().toList();
+        return answer.getSection(section).stream()
+                .map(Record::rdataToString)
+                .sorted()
+                .toList();
     }
 
     @ParameterizedTest
@@ -102,8 +101,7 @@ class DnsAnswersTest {
         "example.com, A, REFUSED, ''",
         "consul, AXFR, REFUSED, ''"
     })
-    void theNamesAreThoseOfConsul(String name, String type, String code, String records)
-            throws IOException {
+    void theNamesAreThoseOfConsul(String name, String type, String code, String records) throws IOException {
         Message answer = ask(query(name, Type.value(type)));
 
         assertThat(Rcode.string(answer.getRcode())).isEqualTo(code);
@@ -111,8 +109,7 @@ class DnsAnswersTest {
         boolean isOurs = !code.equals("REFUSED");
         assertThat(answer.getHeader().getFlag(Flags.AA)).isEqualTo(isOurs);
         assertThat(answer.getHeader().getFlag(Flags.RA)).isFalse();
-        assertThat(answer.getSection(Section.AUTHORITY))
-                .hasSize(isOurs && records.isEmpty() ? 1 : 0);
+        assertThat(answer.getSection(Section.AUTHORITY)).hasSize(isOurs && records.isEmpty() ? 1 : 0);
     }
 
     @Test
@@ -120,8 +117,7 @@ class DnsAnswersTest {
         Message answer = ask(query("OrDeRs.SERVICE.cOnSuL", Type.SRV));
 
         assertThat(answer.getQuestion().getName()).hasToString("OrDeRs.SERVICE.cOnSuL.");
-        assertThat(answer.getSection(Section.ANSWER).get(0).getName())
-                .hasToString("OrDeRs.SERVICE.cOnSuL.");
+        assertThat(answer.getSection(Section.ANSWER).get(0).getName()).hasToString("OrDeRs.SERVICE.cOnSuL.");
         assertThat(data(answer, Section.ADDITIONAL)).containsExactly("127.0.0.2");
     }
 
@@ -133,8 +129,7 @@ class DnsAnswersTest {
         "UDP_ON_LOOPBACK,65535,8192,200",
         "TCP,512,65535,200"
     })
-    void anAnswerHasAsManyRecordsAsFit(Transport transport, int offered, int maxBytes, int records)
-            throws IOException {
+    void anAnswerHasAsManyRecordsAsFit(Transport transport, int offered, int maxBytes, int records) throws IOException {
         Message query = query("many.service.consul", Type.SRV);
         if (offered > 0) {
             query.addRecord(new OPTRecord(offered, 0, 0), Section.ADDITIONAL);
@@ -152,9 +147,7 @@ class DnsAnswersTest {
     void aCutAnswerHasOtherInstancesEachTime() throws IOException {
         Message query = query("many.service.consul", Type.A);
 
-        assertThat(data(ask(query), Section.ANSWER))
-                .hasSize(29)
-                .isNotEqualTo(data(ask(query), Section.ANSWER));
+        assertThat(data(ask(query), Section.ANSWER)).hasSize(29).isNotEqualTo(data(ask(query), Section.ANSWER));
     }
 
     @Test
@@ -180,11 +173,8 @@ class DnsAnswersTest {
     }
 
     private static List<String> awaitAddresses(DnsAnswers from, byte[] query) {
-        Message answer =
-                Nodes.await()
-                        .until(
-                                () -> new Message(from.answer(query, Transport.UDP)),
-                                it -> it.getRcode() == Rcode.NOERROR);
+        Message answer = Nodes.await()
+                .until(() -> new Message(from.answer(query, Transport.UDP)), it -> it.getRcode() == Rcode.NOERROR);
         return data(answer, Section.ANSWER);
     }
 
@@ -192,8 +182,7 @@ class DnsAnswersTest {
     void aBridgeThatIsNotReadyDeniesNoName() throws IOException {
         bridge.isReady.set(false);
         try {
-            assertThat(ask(query("none.service.consul", Type.A)).getRcode())
-                    .isEqualTo(Rcode.SERVFAIL);
+            assertThat(ask(query("none.service.consul", Type.A)).getRcode()).isEqualTo(Rcode.SERVFAIL);
         } finally {
             bridge.isReady.set(true);
         }
@@ -214,7 +203,8 @@ class DnsAnswersTest {
         Message update = new Message(query);
         update.getHeader().setOpcode(Opcode.UPDATE);
 
-        assertThat(answers.answer(answers.answer(query, Transport.UDP), Transport.UDP)).isNull();
+        assertThat(answers.answer(answers.answer(query, Transport.UDP), Transport.UDP))
+                .isNull();
         assertThat(answers.answer(Arrays.copyOf(query, 11), Transport.UDP)).isNull();
         assertThat(answers.answer(Arrays.copyOf(query, 20), Transport.UDP)).hasSize(12);
         assertThat(ask(new Message(1)).getRcode()).isEqualTo(Rcode.FORMERR);

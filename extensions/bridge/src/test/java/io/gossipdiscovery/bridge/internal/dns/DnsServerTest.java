@@ -6,13 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.gossipdiscovery.bridge.internal.dns.DnsServer.Limits;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.model.Instance;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.xbill.DNS.Message;
-import org.xbill.DNS.Section;
-import org.xbill.DNS.Type;
-
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -23,12 +16,19 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
 
 class DnsServerTest {
     private static final byte[] QUERY =
             DnsAnswersTest.query("orders.service.consul", Type.SRV).toWire();
-    private static final byte[] FRAME =
-            ByteBuffer.allocate(2 + QUERY.length).putShort((short) QUERY.length).put(QUERY).array();
+    private static final byte[] FRAME = ByteBuffer.allocate(2 + QUERY.length)
+            .putShort((short) QUERY.length)
+            .put(QUERY)
+            .array();
 
     /** Longer than any test, so that the speed of the machine does not matter. */
     private static final Duration NO_LIMIT = Duration.ofHours(1);
@@ -37,16 +37,14 @@ class DnsServerTest {
     private InetSocketAddress address;
 
     private void start(Limits limits) {
-        address =
-                new DnsServer(bridge.context, new DnsAnswers(bridge.context, () -> true), limits)
-                        .listen(ServedNode.ANY_PORT);
+        address = new DnsServer(bridge.context, new DnsAnswers(bridge.context, () -> true), limits)
+                .listen(ServedNode.ANY_PORT);
     }
 
     private void registerMany() {
-        bridge.register(
-                IntStream.range(0, 200)
-                        .mapToObj(i -> Instance.of("orders", "i" + i, "127.0.1." + i, 80))
-                        .toArray(Instance[]::new));
+        bridge.register(IntStream.range(0, 200)
+                .mapToObj(i -> Instance.of("orders", "i" + i, "127.0.1." + i, 80))
+                .toArray(Instance[]::new));
     }
 
     @AfterEach
@@ -81,9 +79,7 @@ class DnsServerTest {
             DatagramPacket answer = new DatagramPacket(new byte[9000], 9000);
             udp.receive(answer);
 
-            assertThat(
-                            new Message(Arrays.copyOf(answer.getData(), answer.getLength()))
-                                    .getSection(Section.ANSWER))
+            assertThat(new Message(Arrays.copyOf(answer.getData(), answer.getLength())).getSection(Section.ANSWER))
                     .hasSize(11);
             assertThat(ask(tcp).getSection(Section.ANSWER)).hasSize(200);
             assertThat(ask(tcp).getSection(Section.ADDITIONAL)).hasSize(200);
@@ -131,13 +127,11 @@ class DnsServerTest {
         start(new Limits(2, 100_000, NO_LIMIT, NO_LIMIT));
         try (Socket socket = connect();
                 Socket other = connect()) {
-            assertThatIOException()
-                    .isThrownBy(
-                            () -> {
-                                for (int i = 0; i < 10_000_000; i++) {
-                                    socket.getOutputStream().write(FRAME);
-                                }
-                            });
+            assertThatIOException().isThrownBy(() -> {
+                for (int i = 0; i < 10_000_000; i++) {
+                    socket.getOutputStream().write(FRAME);
+                }
+            });
 
             assertThat(ask(other).getSection(Section.ANSWER)).hasSize(200);
             assertThat(bridge.count("dns.dropped")).isEqualTo(1);

@@ -4,16 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.bridge.internal.runtime.TwoSites;
-
+import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
-
-import java.io.IOException;
-import java.util.List;
 
 class DnsSitesTest {
     private final ServedNode bridge = TwoSites.start();
@@ -27,24 +25,19 @@ class DnsSitesTest {
 
     @Test
     void aNameOrADatacenterChoosesTheSite() throws IOException {
-        for (String here :
-                List.of(
-                        "orders.service",
-                        "orders.service.eu",
-                        "orders.service.dc1",
-                        "orders--eu.service",
-                        "web.orders.service.eu")) {
+        for (String here : List.of(
+                "orders.service",
+                "orders.service.eu",
+                "orders.service.dc1",
+                "orders--eu.service",
+                "web.orders.service.eu")) {
             assertThat(ask(here, Type.A)).as(here).containsExactly("127.0.0.2");
         }
         for (String there : List.of("orders.service.us", "orders--us.service", "_orders._tcp.us")) {
             assertThat(ask(there, Type.A)).as(there).containsExactly("127.0.1.1");
         }
         for (String none :
-                List.of(
-                        "ledger.service",
-                        "orders.service.ap",
-                        "ledger--us.service.eu",
-                        "theirs.orders.service.us")) {
+                List.of("ledger.service", "orders.service.ap", "ledger--us.service.eu", "theirs.orders.service.us")) {
             assertThat(ask(none, Type.A)).as(none).containsExactly("NXDOMAIN");
         }
         assertThat(ask("service.us", Type.A)).isEmpty();

@@ -1,8 +1,7 @@
 package io.gossipdiscovery.bridge.internal.http;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.bridge.internal.access.Tokens;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
@@ -11,12 +10,6 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +20,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The HTTP server on channels in memory, whose clock the test moves. */
 class HttpConnectionTest {
@@ -37,15 +34,8 @@ class HttpConnectionTest {
     private final BridgeCounters counters = new BridgeCounters();
     private final List<Request> handled = new ArrayList<>();
     private final CompletableFuture<Response> later = new CompletableFuture<>();
-    private final ConnectionQuotas connections =
-            new ConnectionQuotas(
-                    new ConnectionQuotas.Limits(
-                            4,
-                            2,
-                            1500,
-                            Duration.ofSeconds(10),
-                            Duration.ofSeconds(30),
-                            Duration.ofMinutes(5)));
+    private final ConnectionQuotas connections = new ConnectionQuotas(new ConnectionQuotas.Limits(
+            4, 2, 1500, Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofMinutes(5)));
     private AccessCheck gate = AccessCheck.THIS_MACHINE;
 
     @Test
@@ -80,22 +70,19 @@ class HttpConnectionTest {
                 "431 | GET /a HTTP/1.1~X: LONG"
             })
     void badInputGetsItsReasonAndReachesNoHandler(int status, String request) {
-        String bytes =
-                request.replace("~", "\r\n").replace("LONG", "x".repeat(70_000)) + "\r\n\r\n";
+        String bytes = request.replace("~", "\r\n").replace("LONG", "x".repeat(70_000)) + "\r\n\r\n";
 
         assertThat(send(connect(), bytes)).startsWith("HTTP/1.1 " + status).endsWith(".\n");
 
         assertThat(handled).isEmpty();
-        assertThat(counters.snapshot())
-                .containsEntry(status == 403 ? "http.denied" : "http.invalid", 1L);
+        assertThat(counters.snapshot()).containsEntry(status == 403 ? "http.denied" : "http.invalid", 1L);
     }
 
     @Test
     void anOpenPortAcceptsAnyHostButNoWebPage() {
         gate = AccessCheck.OPEN;
 
-        assertThat(send(connect(), "GET /a HTTP/1.1\r\nHost: bridge\r\n\r\n"))
-                .startsWith("HTTP/1.1 200");
+        assertThat(send(connect(), "GET /a HTTP/1.1\r\nHost: bridge\r\n\r\n")).startsWith("HTTP/1.1 200");
         assertThat(send(connect(), "POST /a HTTP/1.1\r\nOrigin: http://bridge\r\n\r\n"))
                 .startsWith("HTTP/1.1 403");
     }
@@ -104,12 +91,10 @@ class HttpConnectionTest {
     void aTokenArrivesInAnyOfFourWays(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("tokens"), TOKEN + "\n" + OTHER_TOKEN);
         gate = AccessCheck.of(new Tokens(file));
-        String basic =
-                Base64.getEncoder().encodeToString(("anybody:" + OTHER_TOKEN).getBytes(ISO_8859_1));
+        String basic = Base64.getEncoder().encodeToString(("anybody:" + OTHER_TOKEN).getBytes(ISO_8859_1));
         EmbeddedChannel client = connect();
 
-        for (String wrong :
-                List.of("X: y", "Authorization: Basic !", "Authorization: Bearer x" + TOKEN)) {
+        for (String wrong : List.of("X: y", "Authorization: Basic !", "Authorization: Bearer x" + TOKEN)) {
             assertThat(send(client, "GET /a HTTP/1.1\r\n" + wrong + "\r\n\r\n"))
                     .startsWith("HTTP/1.1 401")
                     .contains("WWW-Authenticate: Basic");
@@ -149,9 +134,7 @@ class HttpConnectionTest {
     void aPipelinedRequestIsNotRunAndTheClientIsToldToConnectAgain() {
         EmbeddedChannel client = connect();
 
-        assertThat(send(client, GET + GET))
-                .startsWith("HTTP/1.1 200")
-                .contains("Connection: close");
+        assertThat(send(client, GET + GET)).startsWith("HTTP/1.1 200").contains("Connection: close");
         assertThat(handled).hasSize(1);
     }
 
@@ -217,8 +200,7 @@ class HttpConnectionTest {
             int cut = random.nextInt(bytes.length);
             EmbeddedChannel client = connect();
             String answer =
-                    send(client, new String(bytes, 0, cut))
-                            + send(client, new String(bytes, cut, bytes.length - cut));
+                    send(client, new String(bytes, 0, cut)) + send(client, new String(bytes, cut, bytes.length - cut));
             assertThat(answer).as("round %d", round).doesNotContain("HTTP/1.1 5");
             client.close();
         }
@@ -227,12 +209,10 @@ class HttpConnectionTest {
 
     private EmbeddedChannel connectWithoutReading() {
         EmbeddedChannel client = connect();
-        client.pipeline()
-                .addFirst(
-                        new ChannelOutboundHandlerAdapter() {
-                            @Override
-                            public void flush(ChannelHandlerContext context) {}
-                        });
+        client.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
+            @Override
+            public void flush(ChannelHandlerContext context) {}
+        });
         return client;
     }
 

@@ -3,7 +3,6 @@ package io.gossipdiscovery.bridge.internal.prometheus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
-
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.runtime.Nodes;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
@@ -11,26 +10,21 @@ import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.answers.MonitoredInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 class PrometheusApiTest {
     private final ServedNode bridge = new ServedNode();
 
     @BeforeEach
     void start() {
-        bridge.serve(
-                new PrometheusApi(
-                        bridge.node,
-                        bridge.isReady::get,
-                        any -> CompletableFuture.completedFuture(Response.text(204, ""))));
+        bridge.serve(new PrometheusApi(
+                bridge.node, bridge.isReady::get, any -> CompletableFuture.completedFuture(Response.text(204, ""))));
     }
 
     @AfterEach
@@ -46,10 +40,7 @@ class PrometheusApiTest {
                         .withStatus(InstanceStatus.DOWN)
                         .withMetadata(Map.of("management.port", "81")));
 
-        assertThat(JsonParser.parseString(bridge.get("/prometheus").body()))
-                .isEqualTo(
-                        JsonParser.parseString(
-                                """
+        assertThat(JsonParser.parseString(bridge.get("/prometheus").body())).isEqualTo(JsonParser.parseString("""
                         [{targets: ['[::1]:81'], labels: {service: old,
                           __meta_gossip_service: old, __meta_gossip_id: a, __meta_gossip_version: '',
                           __meta_gossip_zone: '', __meta_gossip_status: DOWN,
@@ -58,18 +49,17 @@ class PrometheusApiTest {
 
     @Test
     void aCrashedInstanceStaysForAWhileIfAnotherOneRuns() {
-        try (RunningNode other =
-                RunningNode.start(
-                        bridge.node
-                                .diagnostics()
-                                .config()
-                                .seeds(bridge.node.self().address().toString()))) {
+        try (RunningNode other = RunningNode.start(bridge.node
+                .diagnostics()
+                .config()
+                .seeds(bridge.node.self().address().toString()))) {
             other.register(Instance.of("orders", "a", "127.0.0.1", 80));
             bridge.await(() -> bridge.node.catalog().all("orders").size() == 1);
         }
         bridge.await(() -> bridge.node.catalog().all("orders").isEmpty());
         // The end of an instance is recorded a moment after the catalog has changed.
-        Nodes.await().until(() -> !bridge.node.diagnostics().terminatedInstances().isEmpty());
+        Nodes.await()
+                .until(() -> !bridge.node.diagnostics().terminatedInstances().isEmpty());
         Instant later = Instant.now().plus(Duration.ofMinutes(16));
         assertThat(bridge.node.diagnostics().monitoredInstances(later))
                 .extracting(MonitoredInstance::status)

@@ -2,11 +2,10 @@ package io.gossipdiscovery.bridge.internal.readiness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import java.time.Duration;
 
 class ReadinessTest {
     @ParameterizedTest(name = "{0}")
@@ -15,8 +14,7 @@ class ReadinessTest {
         "still joining, true, false, false",
         "no seed has answered, false, true, false"
     })
-    void aBridgeThatMayLackInstancesWaitsFortySeconds(
-            String name, boolean joins, boolean alone, boolean ready) {
+    void aBridgeThatMayLackInstancesWaitsFortySeconds(String name, boolean joins, boolean alone, boolean ready) {
         Readiness facts = new Readiness(joins, alone, false, false);
         assertThat(facts.isReady(Duration.ZERO)).isEqualTo(ready);
         assertThat(facts.isReady(Duration.ofMillis(39_999))).isEqualTo(ready);

@@ -4,15 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.gossipdiscovery.model.Address;
-
-import org.junit.jupiter.api.Test;
-
 import java.net.UnknownHostException;
+import org.junit.jupiter.api.Test;
 
 class AllowedAddressesTest {
     @Test
     void aNameOfLoopbackHasAddressesOnlyForANodeOnLoopback() throws UnknownHostException {
-        assertThat(AllowedAddresses.of("localhost", Address.parse("127.0.0.1:7946"))).isNotEmpty();
+        assertThat(AllowedAddresses.of("localhost", Address.parse("127.0.0.1:7946")))
+                .isNotEmpty();
         assertThatExceptionOfType(UnknownHostException.class)
                 .isThrownBy(() -> AllowedAddresses.of("localhost", Address.parse("10.0.0.1:7946")));
     }

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
 import static io.gossipdiscovery.bridge.internal.runtime.Nodes.await;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
@@ -9,10 +8,8 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.test.internal.MemoryNetwork;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class CatalogCompletenessTest {
 
@@ -37,14 +34,12 @@ class CatalogCompletenessTest {
     }
 
     private GossipDiscovery start(int number, Integer... seeds) {
-        NodeConfig config =
-                NodeConfig.local()
-                        .bind("10.0.0." + number, 7946)
-                        .security(it -> it.withMode(SecurityMode.NONE))
-                        .seeds(
-                                List.of(seeds).stream()
-                                        .map(it -> "10.0.0." + it + ":7946")
-                                        .toList());
+        NodeConfig config = NodeConfig.local()
+                .bind("10.0.0." + number, 7946)
+                .security(it -> it.withMode(SecurityMode.NONE))
+                .seeds(List.of(seeds).stream()
+                        .map(it -> "10.0.0." + it + ":7946")
+                        .toList());
         return network.start(config);
     }
 }

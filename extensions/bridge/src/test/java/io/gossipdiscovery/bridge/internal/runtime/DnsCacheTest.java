@@ -3,9 +3,6 @@ package io.gossipdiscovery.bridge.internal.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.util.NetUtil;
-
-import org.junit.jupiter.api.Test;
-
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -15,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 class DnsCacheTest {
 
@@ -87,9 +85,8 @@ class DnsCacheTest {
 
     private void answer(String... addresses) {
         pending.remove()
-                .accept(
-                        Stream.of(addresses)
-                                .map(NetUtil::createInetAddressFromIpAddressString)
-                                .toList());
+                .accept(Stream.of(addresses)
+                        .map(NetUtil::createInetAddressFromIpAddressString)
+                        .toList());
     }
 }

@@ -12,7 +12,6 @@ import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
 import io.netty.channel.EventLoopGroup;
-
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -27,14 +26,12 @@ import java.util.function.BooleanSupplier;
 
 /** A real node and an event loop, for a test of one part of a bridge. */
 public final class ServedNode implements AutoCloseable {
-    public static final InetSocketAddress ANY_PORT =
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    public static final InetSocketAddress ANY_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    public final RunningNode node =
-            RunningNode.start(
-                    NodeConfig.local().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0));
+    public final RunningNode node = RunningNode.start(
+            NodeConfig.local().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0));
     public final AtomicBoolean isReady = new AtomicBoolean(true);
 
     @SuppressWarnings("deprecation") // Netty 4.1 lacks the replacement
@@ -46,27 +43,17 @@ public final class ServedNode implements AutoCloseable {
 
     public InetSocketAddress serve(RequestHandler handler) {
         ConnectionQuotas all = new ConnectionQuotas(ConnectionQuotas.Limits.standard());
-        http =
-                ServerPorts.listen(
-                        Api.CONSUL,
-                        ANY_PORT,
-                        context.loop(),
-                        it ->
-                                new HttpConnection(
-                                                it,
-                                                handler,
-                                                AccessCheck.OPEN,
-                                                all,
-                                                context.counters())
-                                        .start());
+        http = ServerPorts.listen(
+                Api.CONSUL,
+                ANY_PORT,
+                context.loop(),
+                it -> new HttpConnection(it, handler, AccessCheck.OPEN, all, context.counters()).start());
         return http;
     }
 
-    public CompletableFuture<HttpResponse<String>> send(
-            String method, String path, String... headers) {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create("http://" + ServerPorts.text(http) + path))
-                        .method(method, HttpRequest.BodyPublishers.noBody());
+    public CompletableFuture<HttpResponse<String>> send(String method, String path, String... headers) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://" + ServerPorts.text(http) + path))
+                .method(method, HttpRequest.BodyPublishers.noBody());
         if (headers.length > 0) {
             request.headers(headers);
         }
@@ -84,23 +71,19 @@ public final class ServedNode implements AutoCloseable {
             node.externalInstances().register(instance, ExternalState.ELSEWHERE);
         }
         for (Instance instance : instances) {
-            await(
-                    () ->
-                            node.catalog().all(instance.qualifiedService()).stream()
-                                    .anyMatch(it -> it.instance().equals(instance)));
+            await(() -> node.catalog().all(instance.qualifiedService()).stream()
+                    .anyMatch(it -> it.instance().equals(instance)));
         }
     }
 
     /** Checks a condition at each change of the catalog. */
     public void await(BooleanSupplier condition) {
         CompletableFuture<Void> isMet = new CompletableFuture<>();
-        Subscription watcher =
-                node.watch(
-                        any -> {
-                            if (condition.getAsBoolean()) {
-                                isMet.complete(null);
-                            }
-                        });
+        Subscription watcher = node.watch(any -> {
+            if (condition.getAsBoolean()) {
+                isMet.complete(null);
+            }
+        });
         isMet.orTimeout(30, TimeUnit.SECONDS).join();
         watcher.close();
     }

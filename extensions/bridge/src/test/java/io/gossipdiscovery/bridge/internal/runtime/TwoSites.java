@@ -2,7 +2,6 @@ package io.gossipdiscovery.bridge.internal.runtime;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -13,15 +12,13 @@ public final class TwoSites {
             new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, "");
 
     /** Gets calls to orders, and is not listed by its name. Has what belongs to its own site. */
-    public static final Instance ORDERS_IN_US =
-            Instance.of("orders", "far", "127.0.1.1", 80)
-                    .withRemote(new Instance.Remote("us", false, true, 0))
-                    .withMetadata(Map.of("zone", "a", "tag.0", "theirs", "management.port", "81"));
+    public static final Instance ORDERS_IN_US = Instance.of("orders", "far", "127.0.1.1", 80)
+            .withRemote(new Instance.Remote("us", false, true, 0))
+            .withMetadata(Map.of("zone", "a", "tag.0", "theirs", "management.port", "81"));
 
-    public static final Instance LEDGER_IN_US =
-            Instance.of("ledger", "ledger", "127.0.1.2", 80)
-                    .withRemote(new Instance.Remote("us", true, false, 0))
-                    .withMetadata(Map.of("tag.0", "theirs", "management.port", "81"));
+    public static final Instance LEDGER_IN_US = Instance.of("ledger", "ledger", "127.0.1.2", 80)
+            .withRemote(new Instance.Remote("us", true, false, 0))
+            .withMetadata(Map.of("tag.0", "theirs", "management.port", "81"));
 
     public static final Instance ORDERS_HERE =
             Instance.of("orders", "near", "127.0.0.2", 80).withMetadata(Map.of("tag.0", "web"));

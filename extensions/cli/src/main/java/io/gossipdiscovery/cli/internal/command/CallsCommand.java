@@ -9,11 +9,6 @@ import io.gossipdiscovery.internal.report.Sentences;
 import io.gossipdiscovery.internal.report.metrics.CallGraph;
 import io.gossipdiscovery.internal.report.metrics.CallGraph.Edge;
 import io.gossipdiscovery.internal.report.metrics.CallGraph.Metrics;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +16,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 @Command(
         name = "calls",
@@ -44,18 +42,14 @@ final class CallsCommand extends ClusterCommand {
     @Option(names = "--mermaid", description = "Print a Mermaid flowchart")
     private boolean isMermaid;
 
-    @Option(
-            names = "--all",
-            description = "Ask each node of a large cluster directly, instead of a sample")
+    @Option(names = "--all", description = "Ask each node of a large cluster directly, instead of a sample")
     private boolean asksAll;
 
     @Override
     Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
         ClusterView view = cluster.view();
         ClusterDiagnosis all =
-                asksAll
-                        ? ClusterDiagnosis.ofAllCalls(cluster, view)
-                        : ClusterDiagnosis.of(cluster, view);
+                asksAll ? ClusterDiagnosis.ofAllCalls(cluster, view) : ClusterDiagnosis.of(cluster, view);
         ClusterDiagnosis calls = service.isEmpty() ? all : all.around(service);
         CallGraph graph = calls.callGraph();
         if (graph == null) {
@@ -73,31 +67,19 @@ final class CallsCommand extends ClusterCommand {
         if (isMermaid) {
             return new Answer(true, calls, mermaid(calls));
         }
-        List<String> text =
-                new ArrayList<>(graph.edges().isEmpty() ? List.of() : table(graph).text());
+        List<String> text = new ArrayList<>(
+                graph.edges().isEmpty() ? List.of() : table(graph).text());
         if (graph.edges().stream()
                 .noneMatch(it -> service.isEmpty() || it.service().equalsIgnoreCase(service))) {
-            text.add(
-                    "No caller with the starter since "
-                            + graph.since().truncatedTo(ChronoUnit.SECONDS)
-                            + ".");
+            text.add("No caller with the starter since " + graph.since().truncatedTo(ChronoUnit.SECONDS) + ".");
         }
         text.addAll(calls.faults());
         return new Answer(true, calls, text).with(calls, Set.of());
     }
 
     private static Table table(CallGraph graph) {
-        Table table =
-                new Table(
-                        "caller",
-                        "nodes",
-                        "service",
-                        "calls in 60 s",
-                        "errors",
-                        "4xx",
-                        "p95 latency",
-                        "last call",
-                        "status");
+        Table table = new Table(
+                "caller", "nodes", "service", "calls in 60 s", "errors", "4xx", "p95 latency", "last call", "status");
         for (Edge it : graph.edges()) {
             table.add(
                     it.caller(),
@@ -133,8 +115,7 @@ final class CallsCommand extends ClusterCommand {
     /** A name cannot be the id of its node, because it may be a keyword such as {@code end}. */
     private static String node(String name, Map<String, String> ids) {
         ids.putIfAbsent(name, "n" + ids.size());
-        String label =
-                SPECIAL.matcher(name).replaceAll(it -> "#" + it.group().codePointAt(0) + ";");
+        String label = SPECIAL.matcher(name).replaceAll(it -> "#" + it.group().codePointAt(0) + ";");
         return ids.get(name) + "[\"" + label + "\"]";
     }
 }

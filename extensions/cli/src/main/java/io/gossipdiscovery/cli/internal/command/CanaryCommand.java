@@ -7,17 +7,15 @@ import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.internal.report.SharedResult;
 import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.diagnosis.CanaryCheck;
-
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 @Command(
         name = "canary",
@@ -38,19 +36,14 @@ final class CanaryCommand extends ClusterCommand {
     @Parameters(paramLabel = "SERVICE", description = "Name of the service")
     private String service = "";
 
-    @Option(
-            names = "--version",
-            paramLabel = "V",
-            required = true,
-            description = "The new spring.application.version")
+    @Option(names = "--version", paramLabel = "V", required = true, description = "The new spring.application.version")
     private String version = "";
 
     @Option(
             names = "--requests",
             paramLabel = "N",
             defaultValue = "100",
-            description =
-                    "Requests that it must serve. More find smaller regressions. Default: 100")
+            description = "Requests that it must serve. More find smaller regressions. Default: 100")
     private int requests;
 
     @Option(
@@ -64,8 +57,7 @@ final class CanaryCommand extends ClusterCommand {
     Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
         // An unset variable of a pipeline would otherwise select the instances without a version.
         if (version.isBlank()) {
-            throw gossip.wrongUsage(
-                    "--version is empty. Pass the spring.application.version of the new instances.");
+            throw gossip.wrongUsage("--version is empty. Pass the spring.application.version of the new instances.");
         }
         if (requests < 1) {
             throw gossip.wrongUsage("--requests must be at least 1.");
@@ -76,17 +68,12 @@ final class CanaryCommand extends ClusterCommand {
             long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
             String progress;
             try {
-                CanaryCheck.Result result =
-                        cluster.survey(cluster.view(Optional.of(service)), request);
+                CanaryCheck.Result result = cluster.survey(cluster.view(Optional.of(service)), request);
                 if (result.passed() || seconds >= timeout) {
                     return answer(result);
                 }
-                progress =
-                        "%d requests, %d errors. %s"
-                                .formatted(
-                                        result.canary().calls(),
-                                        result.canary().errors(),
-                                        result.message());
+                progress = "%d requests, %d errors. %s"
+                        .formatted(result.canary().calls(), result.canary().errors(), result.message());
             } catch (ClusterClient.NoAnswerException e) {
                 if (seconds >= timeout) {
                     throw e;

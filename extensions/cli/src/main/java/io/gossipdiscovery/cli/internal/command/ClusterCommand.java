@@ -5,9 +5,6 @@ import io.gossipdiscovery.cli.internal.ClusterDiagnosis;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.report.Sentences;
 import io.gossipdiscovery.model.ProblemKind;
-
-import picocli.CommandLine.ParentCommand;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -15,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import picocli.CommandLine.ParentCommand;
 
 /** A command that asks the cluster something, prints the answer and ends. */
 abstract class ClusterCommand implements Callable<Integer> {
@@ -22,8 +20,7 @@ abstract class ClusterCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli
     Gossip gossip;
 
-    abstract Answer ask(ClusterClient cluster)
-            throws ClusterClient.NoAnswerException, InterruptedException;
+    abstract Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException;
 
     @Override
     public Integer call() throws ClusterClient.NoAnswerException, InterruptedException {
@@ -67,17 +64,16 @@ abstract class ClusterCommand implements Callable<Integer> {
          */
         Answer with(ClusterDiagnosis found, Set<ProblemKind> kinds) {
             List<Problem> problems = found.diagnosis();
-            Predicate<Problem> isOutage =
-                    it ->
-                            it.affectsCalls()
-                                            && (it.kind().isAboutCalls()
-                                                    || !it.affected().isEmpty())
-                                    || kinds.contains(it.kind());
+            Predicate<Problem> isOutage = it -> it.affectsCalls()
+                            && (it.kind().isAboutCalls() || !it.affected().isEmpty())
+                    || kinds.contains(it.kind());
             return new Answer(
                     isYes && problems.stream().noneMatch(isOutage),
                     problems.stream().noneMatch(it -> it.kind() == ProblemKind.CALLS_UNKNOWN),
                     data,
-                    Stream.of(text, found.lines(), found.gaps()).flatMap(List::stream).toList());
+                    Stream.of(text, found.lines(), found.gaps())
+                            .flatMap(List::stream)
+                            .toList());
         }
 
         /** Creates an answer whose text and JSON output contain the same lines. */
@@ -87,8 +83,7 @@ abstract class ClusterCommand implements Callable<Integer> {
 
         /** Creates a failed result for an unknown name, with suggestions of similar names. */
         static Answer unknown(String sentence, String name, Collection<String> known) {
-            return new Answer(
-                    false, List.of(), List.of(sentence + Sentences.suggestion(name, known)));
+            return new Answer(false, List.of(), List.of(sentence + Sentences.suggestion(name, known)));
         }
 
         /** Returns names as text, such as "a, b, c, d, e and 7 others". */

@@ -12,10 +12,6 @@ import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +21,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 @Command(
         name = "debug",
@@ -43,14 +41,12 @@ final class DebugCommand extends ClusterCommand {
     Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
         Map<String, Object> data = new LinkedHashMap<>();
         List<String> text = new ArrayList<>();
-        collect(cluster)
-                .forEach(
-                        (title, part) -> {
-                            data.put(title, part.data());
-                            text.add("== " + title);
-                            text.addAll(part.text());
-                            text.add("");
-                        });
+        collect(cluster).forEach((title, part) -> {
+            data.put(title, part.data());
+            text.add("== " + title);
+            text.addAll(part.text());
+            text.add("");
+        });
         try {
             createForOwnerOnly();
             Files.writeString(file, gossip.format(new Answer(true, data, text)));
@@ -63,28 +59,20 @@ final class DebugCommand extends ClusterCommand {
     private void createForOwnerOnly() throws IOException {
         if (Files.notExists(file)
                 && file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.createFile(
-                    file,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-------")));
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         }
     }
 
     private static Map<String, Answer> collect(ClusterClient cluster)
             throws ClusterClient.NoAnswerException, InterruptedException {
         ClusterView view = cluster.view();
-        RecentlyTerminatedInstances recentlyTerminated =
-                RecentlyTerminatedInstances.of(cluster, view);
+        RecentlyTerminatedInstances recentlyTerminated = RecentlyTerminatedInstances.of(cluster, view);
         Map<String, Answer> parts = new LinkedHashMap<>();
         parts.put("command line", Answer.of(about(cluster.config())));
         parts.put("members known to " + view.node(), MembersCommand.list(view, recentlyTerminated));
         parts.put(
                 "services",
-                ServicesCommand.listAll(
-                        view.catalog(),
-                        recentlyTerminated,
-                        recentlyTerminated.services(view),
-                        null));
+                ServicesCommand.listAll(view.catalog(), recentlyTerminated, recentlyTerminated.services(view), null));
         parts.put("diagnosis", diagnose(cluster, view));
         Catalog catalog = view.catalog();
         if (!catalog.sites().isEmpty()) {
@@ -96,9 +84,7 @@ final class DebugCommand extends ClusterCommand {
         parts.put("reach", ReachCommand.check(cluster, view));
         for (Member member : view.members()) {
             if (member.status() != MemberStatus.ALIVE) {
-                parts.put(
-                        "explain " + member.id().address(),
-                        ExplainCommand.explain(cluster, view, member));
+                parts.put("explain " + member.id().address(), ExplainCommand.explain(cluster, view, member));
             }
         }
         cluster.ask(view.live(), DebugCommand::describe)
@@ -109,8 +95,7 @@ final class DebugCommand extends ClusterCommand {
     /**
      * The file is needed most when a node does not work, so it is also written without this part.
      */
-    private static Answer diagnose(ClusterClient cluster, ClusterView view)
-            throws InterruptedException {
+    private static Answer diagnose(ClusterClient cluster, ClusterView view) throws InterruptedException {
         try {
             ClusterDiagnosis found = ClusterDiagnosis.of(cluster, view);
             return new Answer(true, found, found.lines());
@@ -122,8 +107,7 @@ final class DebugCommand extends ClusterCommand {
     /** Returns a node's history of itself, followed by its settings, health and counters. */
     private static List<String> describe(NodeClient reader, Address node) throws IOException {
         List<String> lines = new ArrayList<>();
-        reader.request(node, new ReadOnlyRequest.Details(node))
-                .ifPresent(it -> lines.addAll(it.lines()));
+        reader.request(node, new ReadOnlyRequest.Details(node)).ifPresent(it -> lines.addAll(it.lines()));
         lines.addAll(reader.request(node, new ReadOnlyRequest.Report()).lines());
         return lines;
     }

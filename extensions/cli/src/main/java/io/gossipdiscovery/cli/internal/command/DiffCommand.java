@@ -4,19 +4,15 @@ import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.model.Address;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
-@Command(
-        name = "diff",
-        description = "Compares what two nodes know. The answer is yes if it is the same.")
+@Command(name = "diff", description = "Compares what two nodes know. The answer is yes if it is the same.")
 final class DiffCommand extends ClusterCommand {
     static final String UNKNOWN = "unknown";
     private static final Set<String> NOT_LIVE = Set.of(UNKNOWN, "dead", "left");
@@ -44,9 +40,7 @@ final class DiffCommand extends ClusterCommand {
         return new Answer(
                 differences.isEmpty(),
                 table.data(),
-                differences.isEmpty()
-                        ? List.of(a.node() + " and " + b.node() + " know the same.")
-                        : table.text());
+                differences.isEmpty() ? List.of(a.node() + " and " + b.node() + " know the same.") : table.text());
     }
 
     /**

@@ -16,10 +16,6 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,6 +26,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 @Command(
         name = "explain",
@@ -47,8 +45,7 @@ final class ExplainCommand extends ClusterCommand {
     @Override
     Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
         ClusterView view = cluster.view();
-        RecentlyTerminatedInstances recentlyTerminated =
-                RecentlyTerminatedInstances.of(cluster, view);
+        RecentlyTerminatedInstances recentlyTerminated = RecentlyTerminatedInstances.of(cluster, view);
         SortedSet<String> services = recentlyTerminated.services(view);
         if (services.contains(subject)) {
             String service = services.tailSet(subject).first();
@@ -84,13 +81,13 @@ final class ExplainCommand extends ClusterCommand {
         }
         String sentence = "No service, instance or node is called " + subject + ".";
         boolean isLikeService = !SimilarNames.of(subject, services).isEmpty();
-        return Answer.unknown(
-                sentence, subject, isLikeService ? services : ids(view, recentlyTerminated));
+        return Answer.unknown(sentence, subject, isLikeService ? services : ids(view, recentlyTerminated));
     }
 
     private static Answer explain(Catalog catalog, CatalogEntry external) {
         Instance instance = external.instance();
-        boolean isFailover = instance.remote().filter(Instance.Remote::isFailover).isPresent();
+        boolean isFailover =
+                instance.remote().filter(Instance.Remote::isFailover).isPresent();
         String name = isFailover ? instance.service() : instance.qualifiedService();
         String called = ServicesCommand.called(catalog.select(name), external);
         Table table = new Table("instance", "address", "status", "registered by", "called");
@@ -101,16 +98,13 @@ final class ExplainCommand extends ClusterCommand {
                 external.node().address().toString(),
                 called);
         List<String> text = new ArrayList<>(table.text());
-        text.add(
-                external.site()
-                        .map(site -> "It runs in the site " + site + ". See: sites")
-                        .orElse(
-                                "It is no node. The log of the node that registered it says more."));
+        text.add(external.site()
+                .map(site -> "It runs in the site " + site + ". See: sites")
+                .orElse("It is no node. The log of the node that registered it says more."));
         return new Answer(called.startsWith("yes"), table.data(), text);
     }
 
-    private static List<String> ids(
-            ClusterView view, RecentlyTerminatedInstances recentlyTerminated) {
+    private static List<String> ids(ClusterView view, RecentlyTerminatedInstances recentlyTerminated) {
         return Stream.concat(
                         view.members().stream().flatMap(member -> member.instances().stream()),
                         recentlyTerminated.instances().stream().map(TerminatedInstance::instance))
@@ -122,26 +116,15 @@ final class ExplainCommand extends ClusterCommand {
             throws InterruptedException {
         Address address = ended.node().address();
         List<String> text = new ArrayList<>();
-        text.add(
-                "%s (%s) %s"
-                        .formatted(
-                                ended.instance().name(),
-                                address,
-                                RecentlyTerminatedInstances.how(ended)));
+        text.add("%s (%s) %s".formatted(ended.instance().name(), address, RecentlyTerminatedInstances.how(ended)));
         view.find(address.toString())
                 .filter(it -> it.status().isLive() && it.id().address().equals(address))
                 .ifPresent(it -> text.add(it.name() + " has its address now"));
-        Map<Address, Optional<MemberDetails>> reports =
-                new TreeMap<>(reports(cluster, view, address));
-        reports.replaceAll(
-                (node, report) -> report.map(it -> RecentlyTerminatedInstances.only(ended, it)));
+        Map<Address, Optional<MemberDetails>> reports = new TreeMap<>(reports(cluster, view, address));
+        reports.replaceAll((node, report) -> report.map(it -> RecentlyTerminatedInstances.only(ended, it)));
         Table table = new Table("node", "status", "history");
         reports.forEach(
-                (node, it) ->
-                        table.add(
-                                node.toString(),
-                                RecentlyTerminatedInstances.status(ended),
-                                history(it)));
+                (node, it) -> table.add(node.toString(), RecentlyTerminatedInstances.status(ended), history(it)));
         text.addAll(longestHistory(reports).orElse(List.of()));
         return new Answer(false, table.data(), text);
     }
@@ -149,40 +132,29 @@ final class ExplainCommand extends ClusterCommand {
     /** Asks all other nodes about the member at an address. */
     private static Map<Address, Optional<MemberDetails>> reports(
             ClusterClient cluster, ClusterView view, Address address) throws InterruptedException {
-        List<Address> others = view.live().stream().filter(it -> !it.equals(address)).toList();
-        return cluster.ask(
-                others,
-                (reader, node) -> reader.request(node, new ReadOnlyRequest.Details(address)));
+        List<Address> others =
+                view.live().stream().filter(it -> !it.equals(address)).toList();
+        return cluster.ask(others, (reader, node) -> reader.request(node, new ReadOnlyRequest.Details(address)));
     }
 
-    static Answer explain(ClusterClient cluster, ClusterView view, Member member)
-            throws InterruptedException {
+    static Answer explain(ClusterClient cluster, ClusterView view, Member member) throws InterruptedException {
         Address address = member.id().address();
         long others = view.live().stream().filter(it -> !it.equals(address)).count();
         Map<Address, Optional<MemberDetails>> reports = reports(cluster, view, address);
         Table table = new Table("node", "status", "history");
         SortedMap<String, List<String>> nodesByStatus = new TreeMap<>();
-        reports.forEach(
-                (node, report) -> {
-                    String status =
-                            report.map(it -> ClusterView.text(it.status())).orElse("unknown");
-                    table.add(node.toString(), status, history(report));
-                    nodesByStatus
-                            .computeIfAbsent(status, key -> new ArrayList<>())
-                            .add(node.toString());
-                });
+        reports.forEach((node, report) -> {
+            String status = report.map(it -> ClusterView.text(it.status())).orElse("unknown");
+            table.add(node.toString(), status, history(report));
+            nodesByStatus.computeIfAbsent(status, key -> new ArrayList<>()).add(node.toString());
+        });
         List<String> text = new ArrayList<>();
-        nodesByStatus.forEach(
-                (status, nodes) ->
-                        text.add(
-                                "%s (%s) is %s for %s"
-                                        .formatted(
-                                                member.name(),
-                                                address,
-                                                status,
-                                                nodes.size() == others
-                                                        ? "all other nodes"
-                                                        : Answer.names(nodes))));
+        nodesByStatus.forEach((status, nodes) -> text.add("%s (%s) is %s for %s"
+                .formatted(
+                        member.name(),
+                        address,
+                        status,
+                        nodes.size() == others ? "all other nodes" : Answer.names(nodes))));
         text.addAll(longestHistory(reports).orElse(List.of("No other node remembers a problem")));
         return new Answer(Set.of("alive").containsAll(nodesByStatus.keySet()), table.data(), text);
     }
@@ -191,8 +163,7 @@ final class ExplainCommand extends ClusterCommand {
      * Picks the node that has reported the most events about a member, and returns its address and
      * those events as output lines. Returns empty if no node has reported any.
      */
-    private static Optional<List<String>> longestHistory(
-            Map<Address, Optional<MemberDetails>> reports) {
+    private static Optional<List<String>> longestHistory(Map<Address, Optional<MemberDetails>> reports) {
         return reports.entrySet().stream()
                 .max(Comparator.comparing(it -> history(it.getValue()).size()))
                 .filter(it -> !history(it.getValue()).isEmpty())

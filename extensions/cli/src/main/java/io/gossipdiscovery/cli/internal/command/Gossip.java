@@ -4,7 +4,6 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonSerializer;
-
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.DefaultPort;
 import io.gossipdiscovery.cli.internal.OptionNames;
@@ -15,7 +14,12 @@ import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.Sentences;
 import io.gossipdiscovery.model.Address;
-
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,13 +29,6 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
-
-import java.io.PrintWriter;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 
 /**
  * The entry point of the {@code gossip} command line. It defines the shared options, the output
@@ -78,19 +75,15 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
 
     private static final int WRONG_USAGE = 2;
     static final int NO_ANSWER = 3;
-    private static final Gson JSON =
-            new GsonBuilder()
-                    .disableHtmlEscaping()
-                    .registerTypeAdapter(
-                            Instant.class,
-                            (JsonSerializer<Instant>)
-                                    (it, type, json) -> new JsonPrimitive(it.toString()))
-                    .create();
+    private static final Gson JSON = new GsonBuilder()
+            .disableHtmlEscaping()
+            .registerTypeAdapter(
+                    Instant.class, (JsonSerializer<Instant>) (it, type, json) -> new JsonPrimitive(it.toString()))
+            .create();
 
     /** Matches the table cells with a bad status, which are printed in red. */
     private static final Pattern PROBLEMS =
-            Pattern.compile(
-                    "(?m)(?<=^|  )(dead|suspect|down|out of service|disconnected|failing)(?=  |$)");
+            Pattern.compile("(?m)(?<=^|  )(dead|suspect|down|out of service|disconnected|failing)(?=  |$)");
 
     /**
      * Matches an encryption key, so that error messages can hide a key that was passed as an
@@ -166,25 +159,22 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
             // In Git Bash on Windows, picocli would also send colors to pipes and files.
             program.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
         }
-        return program.registerConverter(
-                        Address.class, it -> Address.parse(DefaultPort.withPort(it)))
+        return program.registerConverter(Address.class, it -> Address.parse(DefaultPort.withPort(it)))
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setParameterExceptionHandler(
-                        (e, arguments) -> {
-                            CommandLine command = e.getCommandLine();
-                            String name = command.getCommandSpec().qualifiedName();
-                            printError(command, e.getMessage() + suggestion(e));
-                            command.getErr().println("Help: " + name + " --help");
-                            return WRONG_USAGE;
-                        })
-                .setExecutionExceptionHandler(
-                        (e, command, parsed) -> {
-                            if (e instanceof ClusterClient.NoAnswerException) {
-                                printError(command, String.valueOf(e.getMessage()));
-                                return NO_ANSWER;
-                            }
-                            throw e;
-                        });
+                .setParameterExceptionHandler((e, arguments) -> {
+                    CommandLine command = e.getCommandLine();
+                    String name = command.getCommandSpec().qualifiedName();
+                    printError(command, e.getMessage() + suggestion(e));
+                    command.getErr().println("Help: " + name + " --help");
+                    return WRONG_USAGE;
+                })
+                .setExecutionExceptionHandler((e, command, parsed) -> {
+                    if (e instanceof ClusterClient.NoAnswerException) {
+                        printError(command, String.valueOf(e.getMessage()));
+                        return NO_ANSWER;
+                    }
+                    throw e;
+                });
     }
 
     /** Runs if the arguments name no command. */
@@ -202,10 +192,9 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
         }
         CommandSpec command = error.getCommandLine().getCommandSpec();
         String argument = unknown.getUnmatched().get(0);
-        List<String> known =
-                argument.startsWith("-")
-                        ? command.options().stream().map(OptionSpec::longestName).toList()
-                        : List.copyOf(command.subcommands().keySet());
+        List<String> known = argument.startsWith("-")
+                ? command.options().stream().map(OptionSpec::longestName).toList()
+                : List.copyOf(command.subcommands().keySet());
         return "." + Sentences.suggestion(argument, known);
     }
 
@@ -221,12 +210,11 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
     /** Creates a client for the cluster that the command line options specify. */
     ClusterClient cluster() {
         try {
-            return new ClusterClient(
-                    applyTo(NodeConfig.lan())
-                            .seeds(
-                                    seeds.isEmpty()
-                                            ? DefaultPort.local()
-                                            : seeds.stream().map(DefaultPort::seed).toList()));
+            return new ClusterClient(applyTo(NodeConfig.lan())
+                    .seeds(
+                            seeds.isEmpty()
+                                    ? DefaultPort.local()
+                                    : seeds.stream().map(DefaultPort::seed).toList()));
         } catch (IllegalArgumentException e) {
             throw wrongUsage(OptionNames.in(String.valueOf(e.getMessage())));
         }
@@ -236,11 +224,9 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
     public NodeConfig applyTo(NodeConfig preset) {
         String keys = keyFile.isEmpty() ? environment.getOrDefault(KEY_VARIABLE, "") : "";
         return preset.cluster(cluster)
-                .security(
-                        preset.security()
-                                .withKeys(
-                                        keys.isBlank() ? List.of() : List.of(keys.split("[,\\n]")))
-                                .withKeyFile(keyFile));
+                .security(preset.security()
+                        .withKeys(keys.isBlank() ? List.of() : List.of(keys.split("[,\\n]")))
+                        .withKeyFile(keyFile));
     }
 
     @Override
@@ -259,7 +245,8 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
     String format(Answer answer) {
         return isJson
                 ? TextSanitizer.escape(JSON.toJson(answer.data()))
-                : String.join("\n", answer.text().stream().map(TextSanitizer::escape).toList());
+                : String.join(
+                        "\n", answer.text().stream().map(TextSanitizer::escape).toList());
     }
 
     /** Prints an answer. On a terminal, problems are red. */

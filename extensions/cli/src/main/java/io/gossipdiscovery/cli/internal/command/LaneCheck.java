@@ -12,7 +12,6 @@ import io.gossipdiscovery.internal.report.metrics.CallReport;
 import io.gossipdiscovery.internal.report.metrics.MemberSample;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.ServiceLane;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,35 +41,30 @@ record LaneCheck(String lane, List<String> services, Instant since) {
             "No instance of %s has been running since the given time, so its calls are unknown. Has it crashed or restarted, or is a name misspelled?";
 
     Answer run(ClusterClient cluster, ClusterView view) throws InterruptedException {
-        List<Address> callers =
-                view.members().stream()
-                        .filter(it -> MemberSample.mayRun(it, view.catalog()))
-                        .filter(it -> it.lane().map(lane::equals).orElse(true))
-                        .map(it -> it.id().address())
-                        .toList();
+        List<Address> callers = view.members().stream()
+                .filter(it -> MemberSample.mayRun(it, view.catalog()))
+                .filter(it -> it.lane().map(lane::equals).orElse(true))
+                .map(it -> it.id().address())
+                .toList();
         Map<Address, Reply> replies = cluster.ask(callers, this::ask);
         List<String> lines = new ArrayList<>();
         boolean hasPassed = true;
         for (String service : services) {
             String name = new ServiceLane(service, lane).toString();
             CallCounts sum =
-                    replies.values().stream()
-                            .map(it -> it.callsTo(name))
-                            .reduce(CallCounts.NONE, CallCounts::plus);
+                    replies.values().stream().map(it -> it.callsTo(name)).reduce(CallCounts.NONE, CallCounts::plus);
             boolean hasRun = view.catalog().inLane(service, lane).stream().anyMatch(this::hasRun);
             lines.add(hasRun ? describe(name, sum) : TOO_YOUNG.formatted(name));
             // A time limiter hides a call that hangs, without ending it.
             hasPassed &= hasRun && sum.calls() > 0 && sum.errors() + sum.waiting() == 0;
         }
         replies.values().removeIf(it -> it.report.isTruncated());
-        List<String> unknown =
-                callers.stream()
-                        .filter(it -> !replies.containsKey(it))
-                        .map(Address::toString)
-                        .toList();
+        List<String> unknown = callers.stream()
+                .filter(it -> !replies.containsKey(it))
+                .map(Address::toString)
+                .toList();
         if (!unknown.isEmpty()) {
-            lines.add(
-                    "Calls may be missing: no complete answer from " + Answer.names(unknown) + ".");
+            lines.add("Calls may be missing: no complete answer from " + Answer.names(unknown) + ".");
         }
         return new Answer(hasPassed, unknown.isEmpty(), lines, lines);
     }
@@ -96,8 +90,8 @@ record LaneCheck(String lane, List<String> services, Instant since) {
                         sum.calls(),
                         sum.redirects(),
                         sum.clientErrors(),
-                        Math.round(
-                                sum.slowerThan(CallCounts.binOf(Duration.ofSeconds(1).toNanos()))),
+                        Math.round(sum.slowerThan(
+                                CallCounts.binOf(Duration.ofSeconds(1).toNanos()))),
                         sum.waiting());
     }
 

@@ -11,16 +11,13 @@ import io.gossipdiscovery.internal.transport.encryption.KeySource;
 import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
 import io.gossipdiscovery.internal.transport.encryption.LaneHeaders;
 import io.gossipdiscovery.model.ServiceLane;
-
-import org.jspecify.annotations.Nullable;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 @Command(
         name = "lane",
@@ -35,11 +32,7 @@ final class LaneCommand extends ClusterCommand {
     @Parameters(index = "0", paramLabel = "LANE", description = "Name of the lane")
     private String lane = "";
 
-    @Parameters(
-            index = "1..*",
-            arity = "1..*",
-            paramLabel = "SERVICE",
-            description = "The services under test")
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "SERVICE", description = "The services under test")
     private List<String> services = List.of();
 
     @Option(
@@ -68,29 +61,26 @@ final class LaneCommand extends ClusterCommand {
         // A node's answer proves that the key and the name of the cluster are right.
         ClusterView view = cluster.view();
         KeyRing keys = new KeySource(cluster.config()).readForClient();
-        LaneHeader laneHeader =
-                new LaneHeaders(keys, view.node().isLoopback())
-                        .create(lane, services)
-                        .orElseThrow(
-                                () ->
-                                        gossip.wrongUsage(
-                                                "Only the key of the cluster can sign the header, and a read-only key cannot. Set it in "
-                                                        + Gossip.KEY_VARIABLE
-                                                        + " or --key-file."));
+        LaneHeader laneHeader = new LaneHeaders(keys, view.node().isLoopback())
+                .create(lane, services)
+                .orElseThrow(() -> gossip.wrongUsage(
+                        "Only the key of the cluster can sign the header, and a read-only key cannot. Set it in "
+                                + Gossip.KEY_VARIABLE
+                                + " or --key-file."));
         Catalog catalog = view.catalog();
-        List<String> missing =
-                services.stream().filter(it -> catalog.inLane(it, lane).isEmpty()).toList();
+        List<String> missing = services.stream()
+                .filter(it -> catalog.inLane(it, lane).isEmpty())
+                .toList();
         if (!missing.isEmpty()) {
             Map<String, List<CatalogEntry>> inLane = catalog.lanes().get(lane);
-            gossip.printError(
-                    "The lane "
-                            + lane
-                            + " has no instance of "
-                            + Answer.names(missing)
-                            + ", so lane requests that need one fail."
-                            + (inLane == null
-                                    ? Sentences.suggestion(lane, catalog.lanes().keySet())
-                                    : " It has " + Answer.names(inLane.keySet()) + "."));
+            gossip.printError("The lane "
+                    + lane
+                    + " has no instance of "
+                    + Answer.names(missing)
+                    + ", so lane requests that need one fail."
+                    + (inLane == null
+                            ? Sentences.suggestion(lane, catalog.lanes().keySet())
+                            : " It has " + Answer.names(inLane.keySet()) + "."));
         }
         return new Answer(
                 missing.isEmpty(),

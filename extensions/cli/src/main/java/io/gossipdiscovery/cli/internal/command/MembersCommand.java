@@ -9,13 +9,11 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.ProblemKind;
-
-import picocli.CommandLine.Command;
-
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import picocli.CommandLine.Command;
 
 @Command(
         name = "members",
@@ -35,20 +33,14 @@ final class MembersCommand extends ClusterCommand {
         List<Site> sites = view.catalog().sites();
         view.members().stream()
                 .sorted(Comparator.comparing(Member::id))
-                .forEach(
-                        member ->
-                                table.add(
-                                        member.id().address().toString(),
-                                        ClusterView.text(member.status()),
-                                        names(member, recentlyTerminated, sites),
-                                        zone(member),
-                                        member.id()
-                                                .started()
-                                                .truncatedTo(ChronoUnit.SECONDS)
-                                                .toString(),
-                                        problems(member)));
-        return new Answer(true, table.data(), table.text())
-                .with(view.problems(ProblemKind::isAnnounced));
+                .forEach(member -> table.add(
+                        member.id().address().toString(),
+                        ClusterView.text(member.status()),
+                        names(member, recentlyTerminated, sites),
+                        zone(member),
+                        member.id().started().truncatedTo(ChronoUnit.SECONDS).toString(),
+                        problems(member)));
+        return new Answer(true, table.data(), table.text()).with(view.problems(ProblemKind::isAnnounced));
     }
 
     private static List<String> problems(Member member) {
@@ -62,25 +54,19 @@ final class MembersCommand extends ClusterCommand {
      * Returns the names of a member's instances. A node deregisters them before it leaves, so a
      * stopped member is shown with the instances that it last had.
      */
-    private static List<String> names(
-            Member member, RecentlyTerminatedInstances recentlyTerminated, List<Site> sites) {
+    private static List<String> names(Member member, RecentlyTerminatedInstances recentlyTerminated, List<Site> sites) {
         boolean isNameless = !member.status().isLive() && member.instances().isEmpty();
-        List<Instance> instances =
-                isNameless ? recentlyTerminated.ofNode(member.id()) : member.instances();
-        List<String> names = new ArrayList<>(instances.stream().map(Instance::name).toList());
+        List<Instance> instances = isNameless ? recentlyTerminated.ofNode(member.id()) : member.instances();
+        List<String> names =
+                new ArrayList<>(instances.stream().map(Instance::name).toList());
         member.laneInstances().forEach(it -> names.add(member.withLane(it.name())));
-        List<String> linked =
-                sites.stream()
-                        .filter(
-                                it ->
-                                        it.links().stream()
-                                                .anyMatch(link -> link.node().equals(member.id())))
-                        .map(Site::name)
-                        .toList();
-        long external =
-                member.externalInstances().stream()
-                        .filter(it -> !it.isDeregistered() && it.instance().site().isEmpty())
-                        .count();
+        List<String> linked = sites.stream()
+                .filter(it -> it.links().stream().anyMatch(link -> link.node().equals(member.id())))
+                .map(Site::name)
+                .toList();
+        long external = member.externalInstances().stream()
+                .filter(it -> !it.isDeregistered() && it.instance().site().isEmpty())
+                .count();
         if (external > 0 && member.status().isLive()) {
             names.add("(" + external + " external)");
         }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.cli.internal.command;
 
 import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
 import io.gossipdiscovery.model.Address;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -70,21 +69,13 @@ final class PacketLoss {
                 .map(this::largestBlocked)
                 .distinct()
                 .sorted(Comparator.comparing(losses::get, Comparator.reverseOrder()))
-                .forEach(
-                        it ->
-                                receivers
-                                        .computeIfAbsent(it.from, from -> new TreeSet<>())
-                                        .add(it.to));
+                .forEach(it -> receivers
+                        .computeIfAbsent(it.from, from -> new TreeSet<>())
+                        .add(it.to));
         List<String> lines = new ArrayList<>();
         receivers.entrySet().stream()
                 .limit(MAX_LINES)
-                .forEach(
-                        it ->
-                                lines.add(
-                                        "from "
-                                                + it.getKey()
-                                                + " to "
-                                                + Answer.names(it.getValue())));
+                .forEach(it -> lines.add("from " + it.getKey() + " to " + Answer.names(it.getValue())));
         if (receivers.size() > MAX_LINES) {
             lines.add("from " + (receivers.size() - MAX_LINES) + " other nodes to some");
         }
@@ -117,10 +108,9 @@ final class PacketLoss {
 
     /** Returns the groups that a node belongs to: itself, its network, and all nodes. */
     private static List<String> groups(Address node) {
-        String network =
-                node.isV4()
-                        ? node.host().replaceFirst("\\d+$", "*")
-                        : new Address(node.high(), 0, node.port()).host() + "/64";
+        String network = node.isV4()
+                ? node.host().replaceFirst("\\d+$", "*")
+                : new Address(node.high(), 0, node.port()).host() + "/64";
         return List.of(node.toString(), network, "all nodes");
     }
 }

@@ -8,11 +8,6 @@ import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.ProblemKind;
-
-import org.jspecify.annotations.Nullable;
-
-import picocli.CommandLine.Command;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,6 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
 
 @Command(
         name = "reach",
@@ -62,11 +59,10 @@ final class ReachCommand extends ClusterCommand {
      * which shows whether those pings arrived.
      */
     static Answer check(ClusterClient cluster, ClusterView view) throws InterruptedException {
-        List<Address> nodes =
-                view.members().stream()
-                        .filter(member -> member.status() != MemberStatus.LEFT)
-                        .map(member -> member.id().address())
-                        .toList();
+        List<Address> nodes = view.members().stream()
+                .filter(member -> member.status() != MemberStatus.LEFT)
+                .map(member -> member.id().address())
+                .toList();
         Map<Address, Snapshot> sent = snapshots(cluster, nodes);
         Thread.sleep(PAUSE_MILLIS);
         Map<Address, Snapshot> received = snapshots(cluster, sent.keySet());
@@ -86,23 +82,20 @@ final class ReachCommand extends ClusterCommand {
                 .forEach(it -> text.add(it.text()));
         boolean isYes = text.isEmpty();
         if (isYes) {
-            text.add(
-                    "All packets between %d nodes arrive (%d pairs by UDP, %d by TCP)"
-                            .formatted(received.size(), udp.size(), tcp.size()));
+            text.add("All packets between %d nodes arrive (%d pairs by UDP, %d by TCP)"
+                    .formatted(received.size(), udp.size(), tcp.size()));
         }
         return new Answer(isYes, Map.of("noUdp", udp.lost(), "noTcp", tcp.lost()), text);
     }
 
-    private static Map<Address, Snapshot> snapshots(
-            ClusterClient cluster, Collection<Address> nodes) throws InterruptedException {
-        return cluster.ask(
-                nodes,
-                (reader, node) -> {
-                    Map<Address, MemberTraffic> reports = new HashMap<>();
-                    reader.request(node, new ReadOnlyRequest.Traffic())
-                            .forEach(it -> reports.put(it.member().address(), it));
-                    return new Snapshot(System.nanoTime(), reports);
-                });
+    private static Map<Address, Snapshot> snapshots(ClusterClient cluster, Collection<Address> nodes)
+            throws InterruptedException {
+        return cluster.ask(nodes, (reader, node) -> {
+            Map<Address, MemberTraffic> reports = new HashMap<>();
+            reader.request(node, new ReadOnlyRequest.Traffic())
+                    .forEach(it -> reports.put(it.member().address(), it));
+            return new Snapshot(System.nanoTime(), reports);
+        });
     }
 
     /**
@@ -119,20 +112,14 @@ final class ReachCommand extends ClusterCommand {
         PacketLoss loss = new PacketLoss();
         for (Map.Entry<Address, Snapshot> from : sent.entrySet()) {
             for (Map.Entry<Address, Snapshot> to : received.entrySet()) {
-                long ping =
-                        from.getValue()
-                                .time(to.getKey(), it -> transport.apply(it).sinceUnanswered());
-                long last =
-                        to.getValue()
-                                .time(from.getKey(), it -> transport.apply(it).sinceReceived());
+                long ping = from.getValue()
+                        .time(to.getKey(), it -> transport.apply(it).sinceUnanswered());
+                long last = to.getValue()
+                        .time(from.getKey(), it -> transport.apply(it).sinceReceived());
                 if (last < ping - TOLERANCE_NANOS) {
                     loss.add(from.getKey(), to.getKey(), true, ping);
                 } else if (last != NEVER) {
-                    loss.add(
-                            from.getKey(),
-                            to.getKey(),
-                            false,
-                            keepsConnections ? to.getValue().nanos : last);
+                    loss.add(from.getKey(), to.getKey(), false, keepsConnections ? to.getValue().nanos : last);
                 }
             }
         }

@@ -2,10 +2,8 @@ package io.gossipdiscovery.cli.internal.command;
 
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.internal.transport.encryption.KeySource;
-
-import picocli.CommandLine.Command;
-
 import java.util.List;
+import picocli.CommandLine.Command;
 
 @Command(
         name = "read-only-key",
@@ -18,8 +16,7 @@ final class ReadOnlyKeyCommand extends ClusterCommand {
     Answer ask(ClusterClient cluster) {
         List<String> keys = new KeySource(cluster.config()).readOnlyTexts();
         if (keys.isEmpty()) {
-            throw gossip.wrongUsage(
-                    "Set the key of the cluster in " + Gossip.KEY_VARIABLE + " or --key-file.");
+            throw gossip.wrongUsage("Set the key of the cluster in " + Gossip.KEY_VARIABLE + " or --key-file.");
         }
         return Answer.of(keys);
     }

@@ -12,7 +12,6 @@ import io.gossipdiscovery.internal.report.history.TerminatedInstance;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,57 +42,43 @@ final class ServiceExplanation {
     private final ClusterDiagnosis calls;
 
     ServiceExplanation(
-            ClusterClient cluster,
-            ClusterView view,
-            RecentlyTerminatedInstances recentlyTerminated,
-            String service)
+            ClusterClient cluster, ClusterView view, RecentlyTerminatedInstances recentlyTerminated, String service)
             throws ClusterClient.NoAnswerException, InterruptedException {
         this.service = service;
         this.view = view;
         this.recentlyTerminated = recentlyTerminated;
         calls = ClusterDiagnosis.of(cluster, view).around(service);
         ReadOnlyRequest.Selections request = new ReadOnlyRequest.Selections(Optional.of(service));
-        selections =
-                cluster.ask(
-                        view.shared(),
-                        (reader, node) ->
-                                ClusterView.replying(
-                                        reader.request(node, request).catalog().select(service)));
+        selections = cluster.ask(
+                view.shared(),
+                (reader, node) -> ClusterView.replying(
+                        reader.request(node, request).catalog().select(service)));
         List<CatalogEntry> called =
                 selections.values().stream().flatMap(List::stream).distinct().toList();
-        Set<Address> owners =
-                called.stream().map(it -> it.node().address()).collect(Collectors.toSet());
-        Map<Address, List<Instance.Key>> reports =
-                cluster.ask(
-                        owners,
-                        (reader, node) ->
-                                reader.request(node, new ReadOnlyRequest.Report()).unreachable());
-        unreachable =
-                called.stream()
-                        .filter(
-                                it ->
-                                        reports.getOrDefault(it.node().address(), List.of())
-                                                .contains(it.instance().key()))
-                        .map(CatalogEntry::instance)
-                        .distinct()
-                        .toList();
+        Set<Address> owners = called.stream().map(it -> it.node().address()).collect(Collectors.toSet());
+        Map<Address, List<Instance.Key>> reports = cluster.ask(
+                owners,
+                (reader, node) ->
+                        reader.request(node, new ReadOnlyRequest.Report()).unreachable());
+        unreachable = called.stream()
+                .filter(it -> reports.getOrDefault(it.node().address(), List.of())
+                        .contains(it.instance().key()))
+                .map(CatalogEntry::instance)
+                .distinct()
+                .toList();
     }
 
     Answer answer() {
-        List<String> without =
-                selections.keySet().stream()
-                        .filter(node -> selections.getOrDefault(node, List.of()).isEmpty())
-                        .map(Address::toString)
-                        .toList();
-        List<String> silent =
-                view.shared().stream()
-                        .filter(node -> !selections.containsKey(node))
-                        .map(Address::toString)
-                        .toList();
-        boolean isYes =
-                !selections.isEmpty() && selections.values().stream().allMatch(this::hasReachable);
-        Table table =
-                ServicesCommand.table(view.catalog(), recentlyTerminated, List.of(service), true);
+        List<String> without = selections.keySet().stream()
+                .filter(node -> selections.getOrDefault(node, List.of()).isEmpty())
+                .map(Address::toString)
+                .toList();
+        List<String> silent = view.shared().stream()
+                .filter(node -> !selections.containsKey(node))
+                .map(Address::toString)
+                .toList();
+        boolean isYes = !selections.isEmpty() && selections.values().stream().allMatch(this::hasReachable);
+        Table table = ServicesCommand.table(view.catalog(), recentlyTerminated, List.of(service), true);
 
         List<String> text = new ArrayList<>(headline(without));
         text.addAll(table.text());
@@ -119,31 +104,26 @@ final class ServiceExplanation {
 
     private List<String> headline(List<String> without) {
         if (selections.isEmpty() && !view.shared().isEmpty()) {
-            return List.of(
-                    "No node answers at its own address. Run this command inside the cluster's network.");
+            return List.of("No node answers at its own address. Run this command inside the cluster's network.");
         }
-        String count =
-                "%d of %d nodes would call %s."
-                        .formatted(selections.size() - without.size(), selections.size(), service);
+        String count = "%d of %d nodes would call %s."
+                .formatted(selections.size() - without.size(), selections.size(), service);
         return without.isEmpty() || without.size() == selections.size()
                 ? List.of(count)
-                : List.of(
-                        count, "No instance to call for " + Answer.names(without) + ". See: reach");
+                : List.of(count, "No instance to call for " + Answer.names(without) + ". See: reach");
     }
 
     private List<String> advice(boolean isYes) {
         List<String> text = new ArrayList<>();
         for (Instance instance : unreachable) {
-            text.add(
-                    "A caller could not connect to %s at %s in the last ten minutes."
-                            .formatted(instance.name(), ClusterView.address(instance)));
+            text.add("A caller could not connect to %s at %s in the last ten minutes."
+                    .formatted(instance.name(), ClusterView.address(instance)));
         }
         if (!unreachable.isEmpty()) {
             text.add("Check the registered host and port, the firewalls and the certificate.");
         } else if (isYes && calls.diagnosis().isEmpty()) {
-            text.add(
-                    "If one application does not reach it, open /actuator/gossip there. It shows"
-                            + " that application's filters and failed calls.");
+            text.add("If one application does not reach it, open /actuator/gossip there. It shows"
+                    + " that application's filters and failed calls.");
         } else if (recentlyTerminated.ofService(service).stream()
                 .map(TerminatedInstance::evidence)
                 .anyMatch(FailureEvidence.NO_REPLY::equals)) {

@@ -20,12 +20,6 @@ import io.gossipdiscovery.internal.report.metrics.CallGraph.ServiceMetrics;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.ServiceLane;
-
-import org.jspecify.annotations.Nullable;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -36,6 +30,9 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 @Command(
         name = "services",
@@ -61,8 +58,7 @@ final class ServicesCommand extends ClusterCommand {
     @Override
     Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
         ClusterView view = cluster.view();
-        RecentlyTerminatedInstances recentlyTerminated =
-                RecentlyTerminatedInstances.of(cluster, view);
+        RecentlyTerminatedInstances recentlyTerminated = RecentlyTerminatedInstances.of(cluster, view);
         Catalog catalog = view.catalog();
         SortedSet<String> known = recentlyTerminated.services(view);
         ClusterDiagnosis found = ClusterDiagnosis.of(cluster, view);
@@ -157,16 +153,10 @@ final class ServicesCommand extends ClusterCommand {
                 addRow(table, name, it == null ? Metrics.NONE : it.lastMinute());
                 if (it != null && it.versions().size() > 1) {
                     it.versions()
-                            .forEach(
-                                    version ->
-                                            addRow(
-                                                    table,
-                                                    name
-                                                            + " "
-                                                            + (version.name().isEmpty()
-                                                                    ? "(no version)"
-                                                                    : version.name()),
-                                                    version.lastMinute()));
+                            .forEach(version -> addRow(
+                                    table,
+                                    name + " " + (version.name().isEmpty() ? "(no version)" : version.name()),
+                                    version.lastMinute()));
                 }
             }
         }
@@ -182,15 +172,9 @@ final class ServicesCommand extends ClusterCommand {
             table.add(name, "none measured", "", "", "");
             return;
         }
-        LongFunction<String> share =
-                part -> it.calls() == 0 ? "-" : Sentences.percentage(part, it.calls());
+        LongFunction<String> share = part -> it.calls() == 0 ? "-" : Sentences.percentage(part, it.calls());
         String rate = String.format(Locale.ROOT, "%.2f/s", 1.0 * it.calls() / it.seconds());
-        table.add(
-                name,
-                rate,
-                share.apply(it.errors()),
-                share.apply(it.clientErrors()),
-                CallsCommand.latency(it));
+        table.add(name, rate, share.apply(it.errors()), share.apply(it.clientErrors()), CallsCommand.latency(it));
     }
 
     /**
@@ -206,20 +190,13 @@ final class ServicesCommand extends ClusterCommand {
             RecentlyTerminatedInstances recentlyTerminated,
             Collection<String> services,
             boolean withRemote) {
-        Table table =
-                new Table("service", "instance", "address", "status", "version", "node", "called");
+        Table table = new Table("service", "instance", "address", "status", "version", "node", "called");
         for (String service : services) {
             Selection selection = catalog.select(service);
             List<CatalogEntry> entries = new ArrayList<>(catalog.all(service));
             entries.addAll(withRemote ? catalog.remote(service) : List.of());
             for (CatalogEntry it : entries) {
-                add(
-                        table,
-                        service,
-                        it.instance(),
-                        where(it),
-                        ClusterView.status(it),
-                        called(selection, it));
+                add(table, service, it.instance(), where(it), ClusterView.status(it), called(selection, it));
             }
             List<TerminatedInstance> ended = recentlyTerminated.ofService(service);
             if (Router.isHealthy(catalog.all(service))) {
@@ -227,23 +204,16 @@ final class ServicesCommand extends ClusterCommand {
             }
             ended.stream()
                     .skip(Math.max(0, ended.size() - MAX_TERMINATED))
-                    .filter(
-                            it ->
-                                    entries.stream()
-                                            .noneMatch(
-                                                    kept ->
-                                                            kept.instance()
-                                                                    .key()
-                                                                    .equals(it.instance().key())))
-                    .forEach(
-                            it ->
-                                    add(
-                                            table,
-                                            service,
-                                            it.instance(),
-                                            it.node().address().toString(),
-                                            RecentlyTerminatedInstances.status(it),
-                                            "no: it " + RecentlyTerminatedInstances.how(it)));
+                    .filter(it -> entries.stream()
+                            .noneMatch(kept ->
+                                    kept.instance().key().equals(it.instance().key())))
+                    .forEach(it -> add(
+                            table,
+                            service,
+                            it.instance(),
+                            it.node().address().toString(),
+                            RecentlyTerminatedInstances.status(it),
+                            "no: it " + RecentlyTerminatedInstances.how(it)));
         }
         return table;
     }
@@ -259,41 +229,28 @@ final class ServicesCommand extends ClusterCommand {
                     ClusterView.status(it),
                     instance.version(),
                     where(it),
-                    selection.entries().contains(it)
-                            ? "only by lane requests"
-                            : called(selection, it));
+                    selection.entries().contains(it) ? "only by lane requests" : called(selection, it));
         }
     }
 
     private static String where(CatalogEntry entry) {
-        String behind =
-                entry.instanceCount() > 1 ? ", ingress of at least " + entry.instanceCount() : "";
+        String behind = entry.instanceCount() > 1 ? ", ingress of at least " + entry.instanceCount() : "";
         return entry.site()
                 .map(site -> "site " + site + behind)
-                .orElse((entry.isExternal() ? "registered by " : "") + entry.node().address());
+                .orElse((entry.isExternal() ? "registered by " : "")
+                        + entry.node().address());
     }
 
     private static void add(
-            Table table,
-            String service,
-            Instance instance,
-            String where,
-            String status,
-            String called) {
+            Table table, String service, Instance instance, String where, String status, String called) {
         ClientView view = ClientView.of(service, instance);
-        table.add(
-                view.service(),
-                view.id(),
-                ClusterView.address(instance),
-                status,
-                instance.version(),
-                where,
-                called);
+        table.add(view.service(), view.id(), ClusterView.address(instance), status, instance.version(), where, called);
     }
 
     static String called(Selection selection, CatalogEntry entry) {
-        InstanceState reason =
-                selection.leftOut().getOrDefault(entry, selection.remoteLeftOut().get(entry));
+        InstanceState reason = selection
+                .leftOut()
+                .getOrDefault(entry, selection.remoteLeftOut().get(entry));
         if (reason != null) {
             return "no: " + reason.text();
         }

@@ -8,13 +8,11 @@ import io.gossipdiscovery.internal.report.answers.NodeReport;
 import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.answers.SettingsComparison;
 import io.gossipdiscovery.model.Address;
-
-import picocli.CommandLine.Command;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import picocli.CommandLine.Command;
 
 @Command(
         name = "settings",
@@ -30,41 +28,28 @@ final class SettingsCommand extends ClusterCommand {
 
     static Answer compare(ClusterClient cluster, ClusterView view) throws InterruptedException {
         SortedMap<String, NodeReport> answers = new TreeMap<>();
-        cluster.ask(
-                        view.shared(),
-                        (reader, node) -> reader.request(node, new ReadOnlyRequest.Report()))
+        cluster.ask(view.shared(), (reader, node) -> reader.request(node, new ReadOnlyRequest.Report()))
                 .forEach((node, report) -> answers.put(node.toString(), report));
-        List<String> missing =
-                view.shared().stream()
-                        .map(Address::toString)
-                        .filter(node -> !answers.containsKey(node))
-                        .toList();
+        List<String> missing = view.shared().stream()
+                .map(Address::toString)
+                .filter(node -> !answers.containsKey(node))
+                .toList();
         SettingsComparison settings = SettingsComparison.of(answers, missing);
-        return new Answer(
-                settings.differences().isEmpty() && missing.isEmpty(), settings, text(settings));
+        return new Answer(settings.differences().isEmpty() && missing.isEmpty(), settings, text(settings));
     }
 
     private static List<String> text(SettingsComparison settings) {
         List<String> text = new ArrayList<>();
         if (settings.differences().isEmpty()) {
-            text.add(
-                    "%d nodes have version %s and the same settings"
-                            .formatted(
-                                    settings.members().size(), settings.common().get("version")));
+            text.add("%d nodes have version %s and the same settings"
+                    .formatted(settings.members().size(), settings.common().get("version")));
         } else {
             Table table = new Table("setting", "value", "most have", "nodes");
             settings.differences()
-                    .forEach(
-                            it ->
-                                    table.add(
-                                            it.setting(),
-                                            it.value(),
-                                            it.common(),
-                                            Answer.names(it.members())));
+                    .forEach(it -> table.add(it.setting(), it.value(), it.common(), Answer.names(it.members())));
             text.addAll(table.text());
         }
-        settings.missing()
-                .forEach(node -> text.add("Not compared, because it does not answer: " + node));
+        settings.missing().forEach(node -> text.add("Not compared, because it does not answer: " + node));
         return text;
     }
 }

@@ -8,16 +8,14 @@ import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
-
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 @Command(
         name = "sites",
@@ -42,7 +40,8 @@ final class SitesCommand extends ClusterCommand {
         if (name.isEmpty()) {
             return list(view, catalog.sites());
         }
-        List<Site> named = catalog.sites().stream().filter(it -> it.name().equals(name)).toList();
+        List<Site> named =
+                catalog.sites().stream().filter(it -> it.name().equals(name)).toList();
         if (named.isEmpty()) {
             List<String> known = catalog.sites().stream().map(Site::name).toList();
             return Answer.unknown("No other site is called " + name + ".", name, known);
@@ -54,11 +53,10 @@ final class SitesCommand extends ClusterCommand {
     }
 
     private static String withoutLinks(ClusterView view) {
-        List<String> ended =
-                view.members().stream()
-                        .filter(member -> !member.links().isEmpty())
-                        .map(member -> member.id().address().toString())
-                        .toList();
+        List<String> ended = view.members().stream()
+                .filter(member -> !member.links().isEmpty())
+                .map(member -> member.id().address().toString())
+                .toList();
         return "No node of this cluster has a link to another site."
                 + (ended.isEmpty() ? "" : " Link nodes that have ended: " + Answer.names(ended));
     }
@@ -69,15 +67,13 @@ final class SitesCommand extends ClusterCommand {
         List<String> notes = new ArrayList<>();
         List<Map<String, Object>> data = new ArrayList<>();
         for (Site site : sites) {
-            String since =
-                    site.since()
-                            .map(it -> it.truncatedTo(ChronoUnit.SECONDS).toString())
-                            .orElse("");
-            long instances =
-                    site.services().stream()
-                            .flatMap(service -> catalog.all(service).stream())
-                            .mapToLong(CatalogEntry::instanceCount)
-                            .sum();
+            String since = site.since()
+                    .map(it -> it.truncatedTo(ChronoUnit.SECONDS).toString())
+                    .orElse("");
+            long instances = site.services().stream()
+                    .flatMap(service -> catalog.all(service).stream())
+                    .mapToLong(CatalogEntry::instanceCount)
+                    .sum();
             table.add(
                     site.name(),
                     ClusterView.text(site.state()),
@@ -111,14 +107,12 @@ final class SitesCommand extends ClusterCommand {
         catalog.home().flatMap(it -> drainText(catalog, it)).ifPresent(text::add);
         text.addAll(table.text());
         text.addAll(notes);
-        catalog.services()
-                .forEach(it -> ClusterView.failoverText(catalog, it).ifPresent(text::add));
+        catalog.services().forEach(it -> ClusterView.failoverText(catalog, it).ifPresent(text::add));
         List<String> names = sites.stream().map(Site::name).toList();
         return new Answer(true, data, text)
-                .with(
-                        view.problems(ProblemKind.SITE_IMPAIRED::equals).stream()
-                                .filter(it -> names.contains(it.subject()))
-                                .toList());
+                .with(view.problems(ProblemKind.SITE_IMPAIRED::equals).stream()
+                        .filter(it -> names.contains(it.subject()))
+                        .toList());
     }
 
     /**
@@ -139,10 +133,7 @@ final class SitesCommand extends ClusterCommand {
 
     private static Optional<String> drainText(Catalog catalog, String site) {
         int weight = catalog.weightOf(site);
-        String effect =
-                weight == 0
-                        ? "is only a last resort"
-                        : "takes " + weight + " % of its usual failover calls";
+        String effect = weight == 0 ? "is only a last resort" : "takes " + weight + " % of its usual failover calls";
         return weight == SiteLink.FULL_WEIGHT
                 ? Optional.empty()
                 : Optional.of(site + " is drained, and " + effect + ".");

@@ -12,13 +12,6 @@ import io.gossipdiscovery.internal.report.answers.NodeSelections;
 import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.ServiceLane;
-
-import org.jspecify.annotations.Nullable;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 @Command(
         name = "wait",
@@ -106,25 +103,16 @@ final class WaitCommand extends ClusterCommand {
             throws ClusterClient.NoAnswerException, InterruptedException {
         ClusterView first = cluster.view(Optional.of(service));
         // A sleeping laptop in some other lane must not hold up a deployment.
-        List<Address> all =
-                first.members().stream()
-                        .filter(
-                                it ->
-                                        it.status().isLive()
-                                                && it.lane()
-                                                        .filter(name -> !name.equals(lane))
-                                                        .isEmpty())
-                        .map(it -> it.id().address())
-                        .toList();
+        List<Address> all = first.members().stream()
+                .filter(it -> it.status().isLive()
+                        && it.lane().filter(name -> !name.equals(lane)).isEmpty())
+                .map(it -> it.id().address())
+                .toList();
         List<Address> callers = seenBy == SeenBy.ALL ? all : List.of(first.node());
         ReadOnlyRequest.Selections request = new ReadOnlyRequest.Selections(Optional.of(service));
-        Map<Address, NodeSelections> views =
-                seenBy == SeenBy.ALL
-                        ? cluster.ask(callers, (reader, node) -> reader.request(node, request))
-                        : Map.of(
-                                first.node(),
-                                NodeSelections.of(
-                                        first.members(), first.catalog(), request.service()));
+        Map<Address, NodeSelections> views = seenBy == SeenBy.ALL
+                ? cluster.ask(callers, (reader, node) -> reader.request(node, request))
+                : Map.of(first.node(), NodeSelections.of(first.members(), first.catalog(), request.service()));
         Map<String, Object> data = new TreeMap<>();
         List<String> text = new ArrayList<>();
         Map<Long, List<String>> byCount = new TreeMap<>();
@@ -148,35 +136,21 @@ final class WaitCommand extends ClusterCommand {
                     RecentlyTerminatedInstances.of(cluster, first).services(first);
             text.add(
                     known.contains(service)
-                            ? "No node knows an instance of "
-                                    + service
-                                    + ". See: explain "
-                                    + service
-                            : "No node knows the service "
-                                    + service
-                                    + "."
-                                    + Sentences.suggestion(service, known));
+                            ? "No node knows an instance of " + service + ". See: explain " + service
+                            : "No node knows the service " + service + "." + Sentences.suggestion(service, known));
         } else {
-            byCount.forEach(
-                    (count, nodes) ->
-                            text.add(
-                                    "%s %s %d of %d healthy instances"
-                                            .formatted(
-                                                    Answer.names(nodes),
-                                                    nodes.size() == 1 ? "knows" : "know",
-                                                    count,
-                                                    instances)));
+            byCount.forEach((count, nodes) -> text.add("%s %s %d of %d healthy instances"
+                    .formatted(Answer.names(nodes), nodes.size() == 1 ? "knows" : "know", count, instances)));
         }
         boolean isYes = text.isEmpty();
         if (isYes) {
-            text.add(
-                    "%d of %d nodes would call at least %d %s of %s"
-                            .formatted(
-                                    callers.size(),
-                                    all.size(),
-                                    instances,
-                                    instances == 1 ? "instance" : "instances",
-                                    lane == null ? service : service + " in the lane " + lane));
+            text.add("%d of %d nodes would call at least %d %s of %s"
+                    .formatted(
+                            callers.size(),
+                            all.size(),
+                            instances,
+                            instances == 1 ? "instance" : "instances",
+                            lane == null ? service : service + " in the lane " + lane));
         }
         return new Answer(isYes, data, text);
     }
@@ -190,14 +164,14 @@ final class WaitCommand extends ClusterCommand {
      * as a last resort or by failover do not count.
      */
     private long count(NodeSelections view) {
-        Selection selection =
-                lane == null
-                        ? view.catalog().select(service)
-                        : Router.create().selectInLane(view.catalog().inLane(service, lane));
+        Selection selection = lane == null
+                ? view.catalog().select(service)
+                : Router.create().selectInLane(view.catalog().inLane(service, lane));
         return selection.isLastResort() || selection.failover().isPresent()
                 ? 0
                 : selection.entries().stream()
-                        .filter(it -> version.isEmpty() || version.equals(it.instance().version()))
+                        .filter(it -> version.isEmpty()
+                                || version.equals(it.instance().version()))
                         .mapToLong(CatalogEntry::instanceCount)
                         .sum();
     }

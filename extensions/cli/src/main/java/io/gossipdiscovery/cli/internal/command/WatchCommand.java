@@ -3,10 +3,6 @@ package io.gossipdiscovery.cli.internal.command;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.ParentCommand;
-
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -14,11 +10,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ParentCommand;
 
-@Command(
-        name = "watch",
-        description =
-                "Prints each change of a node, instance or site, until you stop it with Ctrl+C.")
+@Command(name = "watch", description = "Prints each change of a node, instance or site, until you stop it with Ctrl+C.")
 final class WatchCommand implements Callable<Integer> {
     /**
      * An explicit time format, because {@code LocalTime.toString} omits the seconds if they are
@@ -40,8 +35,7 @@ final class WatchCommand implements Callable<Integer> {
         while (true) {
             Thread.sleep(INTERVAL_MILLIS);
             ClusterView next = cluster.view();
-            for (DiffCommand.Difference change :
-                    DiffCommand.differences(last.facts(), next.facts())) {
+            for (DiffCommand.Difference change : DiffCommand.differences(last.facts(), next.facts())) {
                 String now = change.second();
                 print(change.what(), now.equals(DiffCommand.UNKNOWN) ? "removed" : now);
             }
@@ -51,10 +45,9 @@ final class WatchCommand implements Callable<Integer> {
 
     private void print(String what, String status) {
         String time = TIME.format(LocalTime.now(ZoneId.systemDefault()));
-        gossip.print(
-                new Answer(
-                        true,
-                        Map.of("time", time, "what", what, "status", status),
-                        List.of(time + "  " + what + ": " + status)));
+        gossip.print(new Answer(
+                true,
+                Map.of("time", time, "what", what, "status", status),
+                List.of(time + "  " + what + ": " + status)));
     }
 }

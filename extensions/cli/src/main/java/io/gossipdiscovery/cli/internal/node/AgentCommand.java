@@ -9,17 +9,6 @@ import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.sites.internal.LinkNode;
 import io.gossipdiscovery.sites.internal.link.SiteSettings;
-
-import org.slf4j.LoggerFactory;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +22,14 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
 
 /**
  * The {@code agent} command, which runs a node until a signal stops the process. The node can also
@@ -44,11 +41,7 @@ import java.util.stream.Stream;
             "Runs a node that serves programs without the library, or links this site to others.",
             "A port without a host is for this machine only. Without any, the agent is a seed."
         },
-        exitCodeList = {
-            "0:stopped by a signal",
-            "2:wrong usage",
-            "3:a fatal error, such as a full heap"
-        })
+        exitCodeList = {"0:stopped by a signal", "2:wrong usage", "3:a fatal error, such as a full heap"})
 public final class AgentCommand implements Callable<Integer> {
 
     /**
@@ -65,19 +58,23 @@ public final class AgentCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
-    @Mixin private ServiceOptions serviceOptions = new ServiceOptions();
+    @Mixin
+    private ServiceOptions serviceOptions = new ServiceOptions();
 
     @Option(
             names = "--drain",
             paramLabel = "SECONDS",
-            description =
-                    "On SIGTERM, time for the last calls to this machine's services. Default: 1")
+            description = "On SIGTERM, time for the last calls to this machine's services. Default: 1")
     private double drainSeconds = 1;
 
-    @Mixin private BridgeOptions bridgeOptions = new BridgeOptions();
+    @Mixin
+    private BridgeOptions bridgeOptions = new BridgeOptions();
 
-    @Mixin private SiteOptions siteOptions = new SiteOptions();
-    @Mixin private NodeOptions nodeOptions = new NodeOptions();
+    @Mixin
+    private SiteOptions siteOptions = new SiteOptions();
+
+    @Mixin
+    private NodeOptions nodeOptions = new NodeOptions();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -101,30 +98,22 @@ public final class AgentCommand implements Callable<Integer> {
         }
     }
 
-    private static void warnIfOnlyGossipIsLocal(
-            RunningNode node, BridgeConfig config, Optional<SiteSettings> sites) {
-        Stream.concat(
-                        config.ports().values().stream(),
-                        sites.flatMap(SiteSettings::listen).stream())
-                .filter(
-                        it ->
-                                node.self().address().isLoopback()
-                                        && !it.getAddress().isLoopbackAddress())
+    private static void warnIfOnlyGossipIsLocal(RunningNode node, BridgeConfig config, Optional<SiteSettings> sites) {
+        Stream.concat(config.ports().values().stream(), sites.flatMap(SiteSettings::listen).stream())
+                .filter(it ->
+                        node.self().address().isLoopback() && !it.getAddress().isLoopbackAddress())
                 .findFirst()
-                .ifPresent(
-                        it ->
-                                LoggerFactory.getLogger(AgentCommand.class)
-                                        .warn(
-                                                "This agent serves other machines on port {}, but gossips only on loopback, so it finds no application or agent on another machine. Add --bind 0.0.0.0, --seed and --key-file.",
-                                                it.getPort()));
+                .ifPresent(it -> LoggerFactory.getLogger(AgentCommand.class)
+                        .warn(
+                                "This agent serves other machines on port {}, but gossips only on loopback, so it finds no application or agent on another machine. Add --bind 0.0.0.0, --seed and --key-file.",
+                                it.getPort()));
     }
 
     private void serve(RunningNode node, BridgeConfig config, Optional<SiteSettings> sites)
             throws InterruptedException {
-        List<FixedAddressService> fixed =
-                serviceOptions.services().stream()
-                        .map(it -> new FixedAddressService(node, it))
-                        .toList();
+        List<FixedAddressService> fixed = serviceOptions.services().stream()
+                .map(it -> new FixedAddressService(node, it))
+                .toList();
         Semaphore signals = new Semaphore(0);
         Signals.handle(signals::release, "TERM", "INT", "HUP");
         // Use one thread for each service, so that a probe that hangs does not delay the others.
@@ -134,10 +123,9 @@ public final class AgentCommand implements Callable<Integer> {
         try {
             startProbes(node, fixed, probes);
             links = sites.map(it -> LinkNode.start(node, it)).orElse(null);
-            bridge =
-                    config.ports().isEmpty()
-                            ? null
-                            : Bridge.start(node, config, links == null ? Map::of : links::counters);
+            bridge = config.ports().isEmpty()
+                    ? null
+                    : Bridge.start(node, config, links == null ? Map::of : links::counters);
             FatalErrors.endProcess();
             HeapShrinker.keep();
             signals.acquire();
@@ -159,8 +147,7 @@ public final class AgentCommand implements Callable<Integer> {
      * Moves callers away from the services on this machine, and then removes these services. A
      * further signal ends the wait for the last calls.
      */
-    private void drainAndDeregister(
-            RunningNode node, List<FixedAddressService> fixed, Semaphore signals)
+    private void drainAndDeregister(RunningNode node, List<FixedAddressService> fixed, Semaphore signals)
             throws InterruptedException {
         boolean isDraining = false;
         for (FixedAddressService service : fixed) {
@@ -187,27 +174,23 @@ public final class AgentCommand implements Callable<Integer> {
      * Starts probing the services given with {@code --service}. Waits up to 2 s for the first
      * results, so that the bridge does not initially report these services as unknown.
      */
-    private static void startProbes(
-            RunningNode node, List<FixedAddressService> fixed, ScheduledExecutorService probes)
+    private static void startProbes(RunningNode node, List<FixedAddressService> fixed, ScheduledExecutorService probes)
             throws InterruptedException {
         Set<FixedAddressService> unchecked = ConcurrentHashMap.newKeySet();
         unchecked.addAll(fixed);
         CountDownLatch listed = new CountDownLatch(1);
-        Runnable look =
-                () -> {
-                    if (unchecked.isEmpty()
-                            && fixed.stream().noneMatch(FixedAddressService::isOnItsWay)) {
-                        listed.countDown();
-                    }
-                };
+        Runnable look = () -> {
+            if (unchecked.isEmpty() && fixed.stream().noneMatch(FixedAddressService::isOnItsWay)) {
+                listed.countDown();
+            }
+        };
         Subscription watch = node.watch(catalog -> look.run());
         for (FixedAddressService service : fixed) {
-            Runnable check =
-                    () -> {
-                        check(service, service.instance().canBeProbed());
-                        unchecked.remove(service);
-                        look.run();
-                    };
+            Runnable check = () -> {
+                check(service, service.instance().canBeProbed());
+                unchecked.remove(service);
+                look.run();
+            };
             probes.scheduleWithFixedDelay(check, 0, 1, TimeUnit.SECONDS);
         }
         listed.await(2, TimeUnit.SECONDS);

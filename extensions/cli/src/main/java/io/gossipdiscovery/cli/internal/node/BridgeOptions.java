@@ -2,20 +2,15 @@ package io.gossipdiscovery.cli.internal.node;
 
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
-
-import picocli.CommandLine.Option;
-
 import java.nio.file.Path;
 import java.util.List;
+import picocli.CommandLine.Option;
 
 /** The command line options for the bridge. */
 final class BridgeOptions {
     private static final String PORT = "[HOST:]PORT";
 
-    @Option(
-            names = "--consul",
-            paramLabel = PORT,
-            description = "Serve Consul's API for reading, usually at 8500")
+    @Option(names = "--consul", paramLabel = PORT, description = "Serve Consul's API for reading, usually at 8500")
     private String consul = "";
 
     @Option(names = "--dns", paramLabel = PORT, description = "Serve DNS, usually at 8600")
@@ -27,10 +22,7 @@ final class BridgeOptions {
             description = "Serve only targets for Prometheus, and the agent's metrics and health")
     private String prometheus = "";
 
-    @Option(
-            names = "--token-file",
-            paramLabel = "FILE",
-            description = "Ask HTTP clients for a token of this file")
+    @Option(names = "--token-file", paramLabel = "FILE", description = "Ask HTTP clients for a token of this file")
     private String tokenFile = "";
 
     @Option(
@@ -40,16 +32,10 @@ final class BridgeOptions {
             description = "Let everybody use this port without a token: consul, dns or prometheus")
     private List<String> open = List.of();
 
-    @Option(
-            names = "--tls-certificate",
-            paramLabel = "FILE",
-            description = "Serve HTTPS with these certificates (PEM)")
+    @Option(names = "--tls-certificate", paramLabel = "FILE", description = "Serve HTTPS with these certificates (PEM)")
     private String tlsCertificate = "";
 
-    @Option(
-            names = "--tls-key",
-            paramLabel = "FILE",
-            description = "Their private key (PEM, PKCS #8)")
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "Their private key (PEM, PKCS #8)")
     private String tlsKey = "";
 
     @Option(
@@ -58,10 +44,7 @@ final class BridgeOptions {
             description = "Name in Consul's API and DNS. Default: the site, or dc1")
     private String datacenter = "";
 
-    @Option(
-            names = "--domain",
-            paramLabel = "NAME",
-            description = "End of the names in DNS. Default: consul")
+    @Option(names = "--domain", paramLabel = "NAME", description = "End of the names in DNS. Default: consul")
     private String domain = "";
 
     /**
@@ -70,8 +53,8 @@ final class BridgeOptions {
      * @throws IllegalArgumentException if an option is invalid
      */
     BridgeConfig config() {
-        BridgeConfig config =
-                BridgeConfig.create().withOpen(open.stream().map(BridgeOptions::api).toList());
+        BridgeConfig config = BridgeConfig.create()
+                .withOpen(open.stream().map(BridgeOptions::api).toList());
         config = consul.isBlank() ? config : config.withPort(Api.CONSUL, consul);
         config = dns.isBlank() ? config : config.withPort(Api.DNS, dns);
         config = prometheus.isBlank() ? config : config.withPort(Api.PROMETHEUS, prometheus);
@@ -83,8 +66,7 @@ final class BridgeOptions {
             refuseWithoutPort("--domain", domain);
         }
         if (tlsCertificate.isBlank() != tlsKey.isBlank()) {
-            throw new IllegalArgumentException(
-                    "Set both --tls-certificate and --tls-key, or neither.");
+            throw new IllegalArgumentException("Set both --tls-certificate and --tls-key, or neither.");
         }
         config = tokenFile.isBlank() ? config : config.withTokenFile(Path.of(tokenFile));
         config = datacenter.isBlank() ? config : config.withDatacenter(datacenter);
@@ -106,7 +88,6 @@ final class BridgeOptions {
             }
         }
         throw new IllegalArgumentException(
-                "--open names '%s'. Write one or more of %s."
-                        .formatted(name, List.of(Api.values())));
+                "--open names '%s'. Write one or more of %s.".formatted(name, List.of(Api.values())));
     }
 }

@@ -9,16 +9,14 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * A service at a fixed address that is registered by an agent (a node run from the command line).
@@ -36,8 +34,7 @@ final class FixedAddressService {
     private static final int UNREACHABLE_PROBES = 2;
 
     private static final Logger log = BackgroundLog.getLogger(FixedAddressService.class);
-    private static final Pattern OPTION =
-            Pattern.compile("([^=]+)=(?:(?:\\[(.+)]|([^:]+)):)?(\\d{1,5})");
+    private static final Pattern OPTION = Pattern.compile("([^=]+)=(?:(?:\\[(.+)]|([^:]+)):)?(\\d{1,5})");
 
     private final RunningNode node;
     private volatile Instance instance;
@@ -60,16 +57,13 @@ final class FixedAddressService {
         Matcher parts = OPTION.matcher(option.toLowerCase(Locale.ROOT));
         if (!parts.matches() || Integer.parseInt(parts.group(4)) == 0) {
             throw new IllegalArgumentException(
-                    "--service is '"
-                            + option
-                            + "'. Write db=5432 for this machine, or db=HOST:5432.");
+                    "--service is '" + option + "'. Write db=5432 for this machine, or db=HOST:5432.");
         }
         String given = parts.group(2) != null ? parts.group(2) : parts.group(3);
         if (given != null && !InstanceHostValidator.at(node.self().address()).allows(given)) {
-            throw new IllegalArgumentException(
-                    "--service is '"
-                            + option
-                            + "', which other machines cannot call. Leave out the host, or name one that they can reach.");
+            throw new IllegalArgumentException("--service is '"
+                    + option
+                    + "', which other machines cannot call. Leave out the host, or name one that they can reach.");
         }
         if (given != null && options.healthPath != null) {
             throw new IllegalArgumentException(
@@ -79,9 +73,7 @@ final class FixedAddressService {
         }
         if (!options.isProbed && options.healthPath != null) {
             throw new IllegalArgumentException(
-                    "--no-probe forbids the --health check of --service "
-                            + option
-                            + ". Remove one of them.");
+                    "--no-probe forbids the --health check of --service " + option + ". Remove one of them.");
         }
         health = options.healthPath == null ? null : new HttpHealthCheck(options.healthPath);
         String host = given != null ? given : node.self().address().host();
@@ -90,11 +82,8 @@ final class FixedAddressService {
         state = given != null ? ExternalState.ELSEWHERE : ExternalState.BESIDE;
         String id = parts.group(1) + "-" + host.replace(':', '-') + "-" + port;
         // A service on this machine inherits the node's labels, such as the zone.
-        Map<String, String> metadata =
-                new HashMap<>(
-                        state == ExternalState.BESIDE
-                                ? node.diagnostics().config().labels()
-                                : Map.of());
+        Map<String, String> metadata = new HashMap<>(
+                state == ExternalState.BESIDE ? node.diagnostics().config().labels() : Map.of());
         metadata.putAll(options.metadata());
         if (!options.isProbed) {
             metadata.put(Instance.PROBE, "false");
@@ -155,11 +144,7 @@ final class FixedAddressService {
             return false;
         }
         node.externalInstances().register(instance.withStatus(InstanceStatus.DRAINING), state);
-        log.info(
-                "This agent drains {} at {}:{}",
-                instance.service(),
-                instance.host(),
-                instance.port());
+        log.info("This agent drains {} at {}:{}", instance.service(), instance.host(), instance.port());
         return true;
     }
 
@@ -193,8 +178,7 @@ final class FixedAddressService {
         if (isStopped) {
             return;
         }
-        boolean isSilent =
-                result == TcpProbe.Result.NO_REPLY || result == TcpProbe.Result.LOCAL_ERROR;
+        boolean isSilent = result == TcpProbe.Result.NO_REPLY || result == TcpProbe.Result.LOCAL_ERROR;
         silent = isSilent ? Math.min(silent + 1, TcpProbe.MAX_SILENT) : 0;
         if (result == TcpProbe.Result.ACCEPTED) {
             register(healthFailure);
@@ -205,20 +189,15 @@ final class FixedAddressService {
 
     private void register(Optional<String> healthFailure) {
         failedProbes = 0;
-        instance =
-                instance.withStatus(
-                        healthFailure.isEmpty() ? InstanceStatus.UP : InstanceStatus.DOWN);
+        instance = instance.withStatus(healthFailure.isEmpty() ? InstanceStatus.UP : InstanceStatus.DOWN);
         // Register the instance, unless another node has already registered it with different
         // attributes. The two nodes would otherwise keep overwriting each other's registration.
-        if (isExternal() || listed().filter(it -> it.isRegistered() && !isEqual(it)).isEmpty()) {
+        if (isExternal()
+                || listed().filter(it -> it.isRegistered() && !isEqual(it)).isEmpty()) {
             node.externalInstances().register(instance, state);
         }
         if (logged != instance.status() && healthFailure.isEmpty()) {
-            log.info(
-                    "This agent lists {} at {}:{}",
-                    instance.service(),
-                    instance.host(),
-                    instance.port());
+            log.info("This agent lists {} at {}:{}", instance.service(), instance.host(), instance.port());
         } else if (logged != instance.status()) {
             log.warn(
                     "{} at {}:{} gets no calls until its health check passes: {}",
@@ -231,17 +210,12 @@ final class FixedAddressService {
     }
 
     private void release(String reason) {
-        if (state == ExternalState.ELSEWHERE
-                && isExternal()
-                && failedProbes++ < UNREACHABLE_PROBES) {
+        if (state == ExternalState.ELSEWHERE && isExternal() && failedProbes++ < UNREACHABLE_PROBES) {
             node.externalInstances().register(instance, ExternalState.UNREACHABLE);
         } else {
             node.externalInstances().release(instance.key());
         }
-        if (listed().filter(
-                        it ->
-                                !it.isRegistered()
-                                        && externalStateOf(it) != ExternalState.UNREACHABLE)
+        if (listed().filter(it -> !it.isRegistered() && externalStateOf(it) != ExternalState.UNREACHABLE)
                 .isPresent()) {
             // Neither this node nor any other running node can reach the service, so remove it from
             // all catalogs.
@@ -261,8 +235,7 @@ final class FixedAddressService {
     private boolean isEqual(CatalogEntry entry) {
         return entry.instance().equals(instance)
                 && entry.isExternal()
-                && (externalStateOf(entry) == ExternalState.BESIDE)
-                        == (state == ExternalState.BESIDE);
+                && (externalStateOf(entry) == ExternalState.BESIDE) == (state == ExternalState.BESIDE);
     }
 
     private static ExternalState externalStateOf(CatalogEntry entry) {

@@ -17,12 +17,11 @@ final class HeapShrinker {
 
     /** Starts checking once a second whether the heap should be shrunk, until the process exits. */
     static void keep() {
-        Executors.newSingleThreadScheduledExecutor(
-                        task -> {
-                            Thread thread = new Thread(task, "gossip-heap");
-                            thread.setDaemon(true);
-                            return thread;
-                        })
+        Executors.newSingleThreadScheduledExecutor(task -> {
+                    Thread thread = new Thread(task, "gossip-heap");
+                    thread.setDaemon(true);
+                    return thread;
+                })
                 .scheduleWithFixedDelay(new HeapShrinker()::shrink, 0, 1, TimeUnit.SECONDS);
     }
 

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.cli.internal.node;
 
 import io.gossipdiscovery.model.Address;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -36,8 +35,7 @@ final class HttpHealthCheck {
      */
     HttpHealthCheck(String path) {
         if (!isPath(path)) {
-            throw new IllegalArgumentException(
-                    "--health is '" + path + "'. Write a path such as /healthz.");
+            throw new IllegalArgumentException("--health is '" + path + "'. Write a path such as /healthz.");
         }
         this.path = path;
     }

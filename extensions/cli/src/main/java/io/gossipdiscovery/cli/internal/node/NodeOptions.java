@@ -11,16 +11,13 @@ import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
-
-import picocli.CommandLine.Option;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Option;
 
 /**
  * The command line options for a node's addresses, with the same defaults as the Spring Boot
@@ -45,8 +42,7 @@ final class NodeOptions {
     @Option(
             names = "--advertise",
             paramLabel = "IP",
-            description =
-                    "Address that others use. Default: --bind, or the one that leads to the first seed")
+            description = "Address that others use. Default: --bind, or the one that leads to the first seed")
     private String advertise = "";
 
     @Option(
@@ -60,8 +56,7 @@ final class NodeOptions {
 
     @Option(
             names = "--no-encryption",
-            description =
-                    "Join a cluster without a key. Everybody who reaches the port can redirect calls")
+            description = "Join a cluster without a key. Everybody who reaches the port can redirect calls")
     private boolean isPlain;
 
     /**
@@ -84,9 +79,7 @@ final class NodeOptions {
         try {
             return RunningNode.start(config);
         } catch (StartFailedException e) {
-            if (e.reason() != StartFailedException.Reason.PORT_TAKEN
-                    || bindPort != null
-                    || advertisePort != 0) {
+            if (e.reason() != StartFailedException.Reason.PORT_TAKEN || bindPort != null || advertisePort != 0) {
                 throw e;
             }
             return RunningNode.start(config.bind(it -> it.withPorts(0, 0)));
@@ -105,10 +98,9 @@ final class NodeOptions {
 
     NodeConfig config(SharedOptions shared) {
         Address bound = ip("--bind", bind);
-        List<String> seeds =
-                shared.seeds().isEmpty()
-                        ? DefaultSeeds.of(bound)
-                        : shared.seeds().stream().map(this::seed).toList();
+        List<String> seeds = shared.seeds().isEmpty()
+                ? DefaultSeeds.of(bound)
+                : shared.seeds().stream().map(this::seed).toList();
         Address advertised = advertise.isEmpty() ? bound : ip("--advertise", advertise);
         if (advertised.isLoopback()) {
             checkSeedsAreHere(seeds);
@@ -117,19 +109,12 @@ final class NodeOptions {
                 .seeds(seeds)
                 .labels(zone.isBlank() ? Map.of() : Map.of(NodeMetadata.ZONE, zone))
                 .security(it -> isPlain ? it.withMode(SecurityMode.NONE) : it)
-                .bind(
-                        it ->
-                                it.withAddress(bound.host())
-                                        .withPorts(
-                                                bindPort == null
-                                                        ? DefaultSeeds.FIRST_PORT
-                                                        : bindPort,
-                                                bindPort == null
-                                                        ? DefaultSeeds.LAST_PORT
-                                                        : bindPort)
-                                        .withAdvertisedAddress(
-                                                advertised.equals(bound) ? "" : advertised.host())
-                                        .withAdvertisedPort(advertisePort));
+                .bind(it -> it.withAddress(bound.host())
+                        .withPorts(
+                                bindPort == null ? DefaultSeeds.FIRST_PORT : bindPort,
+                                bindPort == null ? DefaultSeeds.LAST_PORT : bindPort)
+                        .withAdvertisedAddress(advertised.equals(bound) ? "" : advertised.host())
+                        .withAdvertisedPort(advertisePort));
     }
 
     /**
@@ -138,8 +123,7 @@ final class NodeOptions {
      */
     private String seed(String given) {
         int port = advertisePort != 0 ? advertisePort : bindPort == null ? 0 : bindPort;
-        return DefaultPort.seed(
-                port != 0 && given.matches("dns:[^:]+") ? given + ":" + port : given);
+        return DefaultPort.seed(port != 0 && given.matches("dns:[^:]+") ? given + ":" + port : given);
     }
 
     private static void checkSeedsAreHere(List<String> texts) {
@@ -147,12 +131,10 @@ final class NodeOptions {
         String fix = "add --bind 0.0.0.0 and the key of the cluster.";
         boolean isLiteral = Seeds.parse(texts).isLiteral();
         if (isLiteral && Seeds.parse(texts).resolve().stream().noneMatch(OwnAddresses::has)) {
-            throw new IllegalArgumentException(
-                    problem + " All seeds are on other machines, so " + fix);
+            throw new IllegalArgumentException(problem + " All seeds are on other machines, so " + fix);
         }
         if (!isLiteral && texts.stream().noneMatch(it -> it.matches("localhost(:.*)?"))) {
-            LoggerFactory.getLogger(NodeOptions.class)
-                    .warn("{} If the seeds are on other machines, {}", problem, fix);
+            LoggerFactory.getLogger(NodeOptions.class).warn("{} If the seeds are on other machines, {}", problem, fix);
         }
     }
 
@@ -161,11 +143,7 @@ final class NodeOptions {
             return Address.of(text, 1);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    option
-                            + " is '"
-                            + text
-                            + "'. Write an IP address without a port, such as 10.0.0.7.",
-                    e);
+                    option + " is '" + text + "'. Write an IP address without a port, such as 10.0.0.7.", e);
         }
     }
 }

@@ -1,14 +1,12 @@
 package io.gossipdiscovery.cli.internal.node;
 
-import org.jspecify.annotations.Nullable;
-
-import picocli.CommandLine.Option;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 
 /**
  * The command line options for the services that an agent registers. Options that belong to one
@@ -23,7 +21,10 @@ final class ServiceOptions {
         final String address;
         final List<String> tags = new ArrayList<>();
         final List<String> entries = new ArrayList<>();
-        @Nullable String healthPath;
+
+        @Nullable
+        String healthPath;
+
         boolean isProbed = true;
 
         Service(String address) {
@@ -58,8 +59,7 @@ final class ServiceOptions {
     @Option(
             names = "--service",
             paramLabel = "NAME=[HOST:]PORT",
-            description =
-                    "List this service while its port accepts connections. Its options follow. Repeatable.")
+            description = "List this service while its port accepts connections. Its options follow. Repeatable.")
     void service(List<String> all) {
         if (all.size() > services.size()) {
             services.add(new Service(all.get(all.size() - 1)));
@@ -82,10 +82,7 @@ final class ServiceOptions {
         add("--no-probe", all, (service, isSet) -> service.isProbed = !isSet);
     }
 
-    @Option(
-            names = "--tag",
-            paramLabel = "TAG",
-            description = "Tag of the service in Consul's API. Repeatable")
+    @Option(names = "--tag", paramLabel = "TAG", description = "Tag of the service in Consul's API. Repeatable")
     void tag(List<String> all) {
         add("--tag", all, (service, tag) -> service.tags.add(tag));
     }

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.cli.internal.node;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
-
 import java.util.List;
 
 /** The options that all commands have. Only this library implements this interface. */

@@ -19,10 +19,8 @@ final class Signals {
             try {
                 install(name, handler);
             } catch (ReflectiveOperationException e) {
-                if (!(e instanceof InvocationTargetException
-                        && e.getCause() instanceof IllegalArgumentException)) {
-                    throw new IllegalStateException(
-                            "This Java lacks the module jdk.unsupported", e);
+                if (!(e instanceof InvocationTargetException && e.getCause() instanceof IllegalArgumentException)) {
+                    throw new IllegalStateException("This Java lacks the module jdk.unsupported", e);
                 }
             }
         }
@@ -33,14 +31,11 @@ final class Signals {
         Class<?> handler = Class.forName("sun.misc.SignalHandler");
         // The proxy need not check which method is called, because the JVM only ever calls
         // SignalHandler.handle.
-        Object proxy =
-                Proxy.newProxyInstance(
-                        Signals.class.getClassLoader(),
-                        new Class<?>[] {handler},
-                        (self, method, arguments) -> {
-                            action.run();
-                            return null;
-                        });
+        Object proxy = Proxy.newProxyInstance(
+                Signals.class.getClassLoader(), new Class<?>[] {handler}, (self, method, arguments) -> {
+                    action.run();
+                    return null;
+                });
         signal.getMethod("handle", signal, handler)
                 .invoke(null, signal.getConstructor(String.class).newInstance(name), proxy);
     }

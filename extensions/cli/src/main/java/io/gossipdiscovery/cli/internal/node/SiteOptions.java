@@ -1,14 +1,12 @@
 package io.gossipdiscovery.cli.internal.node;
 
 import io.gossipdiscovery.sites.internal.link.SiteSettings;
-
-import picocli.CommandLine.Option;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import picocli.CommandLine.Option;
 
 /**
  * The command line options for links to other sites. Options that belong to one link, such as
@@ -35,8 +33,7 @@ final class SiteOptions {
     @Option(
             names = "--site-address",
             paramLabel = "URL",
-            description =
-                    "Export this ingress in place of instances: https://{service}.example.com")
+            description = "Export this ingress in place of instances: https://{service}.example.com")
     void address(String pattern) {
         site.put("address", pattern);
     }
@@ -57,10 +54,7 @@ final class SiteOptions {
         site.put("tls-certificate", file);
     }
 
-    @Option(
-            names = "--site-tls-key",
-            paramLabel = "FILE",
-            description = "Its private key (PEM, PKCS #8)")
+    @Option(names = "--site-tls-key", paramLabel = "FILE", description = "Its private key (PEM, PKCS #8)")
     void tlsKey(String file) {
         site.put("tls-key", file);
     }
@@ -86,18 +80,12 @@ final class SiteOptions {
         }
     }
 
-    @Option(
-            names = "--url",
-            paramLabel = "URLS",
-            description = "Where that site's link nodes listen")
+    @Option(names = "--url", paramLabel = "URLS", description = "Where that site's link nodes listen")
     void url(List<String> all) {
         add("--url", "url", all);
     }
 
-    @Option(
-            names = "--link-key-file",
-            paramLabel = "FILE",
-            description = "Keys of this pair of sites")
+    @Option(names = "--link-key-file", paramLabel = "FILE", description = "Keys of this pair of sites")
     void keyFile(List<String> all) {
         add("--link-key-file", "key-file", all);
     }
@@ -107,10 +95,7 @@ final class SiteOptions {
         add("--export", "export", all);
     }
 
-    @Option(
-            names = "--import",
-            paramLabel = "SERVICES",
-            description = "List these as SERVICE--SITE")
+    @Option(names = "--import", paramLabel = "SERVICES", description = "List these as SERVICE--SITE")
     void imports(List<String> all) {
         add("--import", "import", all);
     }
@@ -127,8 +112,7 @@ final class SiteOptions {
         if (!all.isEmpty() && links.isEmpty()) {
             misplaced = option;
         } else if (!all.isEmpty()) {
-            links.get(links.size() - 1)
-                    .merge(setting, all.get(all.size() - 1), (a, b) -> a + "," + b);
+            links.get(links.size() - 1).merge(setting, all.get(all.size() - 1), (a, b) -> a + "," + b);
         }
     }
 
@@ -139,8 +123,7 @@ final class SiteOptions {
      */
     Optional<SiteSettings> config() {
         if (!misplaced.isEmpty()) {
-            throw new IllegalArgumentException(
-                    misplaced + " belongs to a link. Write --link and a name before it.");
+            throw new IllegalArgumentException(misplaced + " belongs to a link. Write --link and a name before it.");
         }
         return links.isEmpty() && site.values().stream().allMatch(String::isBlank)
                 ? Optional.empty()

@@ -2,7 +2,6 @@ package io.gossipdiscovery.cli.internal.command;
 
 import static io.gossipdiscovery.cli.internal.command.TestCluster.await;
 import static io.gossipdiscovery.processes.Ports.freePort;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.node.RunningNode;
@@ -12,15 +11,6 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.processes.ChildProcess;
 import io.gossipdiscovery.sites.internal.LinkNode;
 import io.gossipdiscovery.sites.internal.link.SiteSettings;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -32,6 +22,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code gossip agent} as a process, and sends it signals. */
 @Tag("linux")
@@ -45,7 +42,9 @@ class AgentIT {
     private final RunningNode caller = cluster.start("shop", "");
     private final int port = freePort();
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private ChildProcess gossip;
 
     @AfterEach
@@ -71,10 +70,8 @@ class AgentIT {
     }
 
     private Instance awaitStatus(InstanceStatus status) {
-        await(
-                () ->
-                        caller.catalog().all("orders").stream()
-                                .anyMatch(it -> it.instance().status() == status));
+        await(() -> caller.catalog().all("orders").stream()
+                .anyMatch(it -> it.instance().status() == status));
         return caller.catalog().all("orders").get(0).instance();
     }
 
@@ -111,20 +108,11 @@ class AgentIT {
                 "--link-key-file",
                 key.toString());
         Map<String, String> link =
-                Map.of(
-                        "site",
-                        "eu",
-                        "key-file",
-                        key.toString(),
-                        "url",
-                        "http://127.0.0.1:" + port,
-                        "import",
-                        "db");
+                Map.of("site", "eu", "key-file", key.toString(), "url", "http://127.0.0.1:" + port, "import", "db");
 
         try (TestCluster other = new TestCluster(KEY)) {
             RunningNode us = other.start("cart", "");
-            LinkNode links =
-                    LinkNode.start(us, SiteSettings.parse(Map.of("name", "us"), List.of(link)));
+            LinkNode links = LinkNode.start(us, SiteSettings.parse(Map.of("name", "us"), List.of(link)));
             try (links) {
                 await(() -> us.select("db--eu").instances().size() == 1);
             }
@@ -132,8 +120,9 @@ class AgentIT {
         await(() -> caller.select("db").instances().size() == 1);
         assertThat(caller.select("db").instances().get(0).canBeProbed()).isFalse();
         await(() -> gossip.output().contains("serves prometheus"));
-        try (InputStream metrics =
-                URI.create("http://127.0.0.1:" + metricsPort + "/metrics").toURL().openStream()) {
+        try (InputStream metrics = URI.create("http://127.0.0.1:" + metricsPort + "/metrics")
+                .toURL()
+                .openStream()) {
             assertThat(metrics)
                     .asString(StandardCharsets.UTF_8)
                     .contains("gossip_bridge_http_denied_total{", "gossip_site_state{")
@@ -144,10 +133,9 @@ class AgentIT {
     @Test
     void anAgentDrainsTheServiceOfItsMachineAndASecondSignalEndsTheDrain() throws Exception {
         try (ServerSocket server = listen(0)) {
-            start(
-                    "agent --drain 1000 --zone z --service orders="
-                            + server.getLocalPort()
-                            + " --tag a,b --tag c --metadata k=v");
+            start("agent --drain 1000 --zone z --service orders="
+                    + server.getLocalPort()
+                    + " --tag a,b --tag c --metadata k=v");
             assertThat(awaitStatus(InstanceStatus.UP).metadata())
                     .isEqualTo(Map.of("tag.0", "a,b", "tag.1", "c", "k", "v", "zone", "z"));
 

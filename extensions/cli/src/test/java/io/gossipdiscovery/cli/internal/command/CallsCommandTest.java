@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Outcome;
@@ -14,14 +13,6 @@ import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +21,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls from shop to orders and from orders to stock fail. Those from shop to cart work. */
 @Tag("slow")
@@ -37,8 +34,7 @@ class CallsCommandTest {
 
     private static final String KEY = EncryptionKey.generate();
     private static final TestCluster cluster = new TestCluster(KEY);
-    private static final ScheduledExecutorService calls =
-            Executors.newSingleThreadScheduledExecutor();
+    private static final ScheduledExecutorService calls = Executors.newSingleThreadScheduledExecutor();
 
     @BeforeAll
     static void start() {
@@ -51,19 +47,17 @@ class CallsCommandTest {
         keepCalling(orders, "stock", Outcome.ERROR);
         keepCalling(shop, "cart", Outcome.SUCCESS);
         keepCalling(shop, "end\"]<b>", Outcome.CLIENT_ERROR);
-        TestCluster.await(
-                () ->
-                        Stream.of(shop, orders)
-                                .noneMatch(it -> it.diagnostics().problems().isEmpty()));
+        TestCluster.await(() -> Stream.of(shop, orders)
+                .noneMatch(it -> it.diagnostics().problems().isEmpty()));
         TestCluster.await(() -> shop.catalog().all("cart").size() == 1);
     }
 
     /** Calls once a second, and has done so for the last 30 seconds. */
     private static void keepCalling(RunningNode node, String service, Outcome outcome) {
-        Balancer<String> balancer =
-                new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
+        Balancer<String> balancer = new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
         balancer.update(List.of(Candidate.of("10.0.0.1", Priority.HEALTHY)), System.nanoTime());
-        Consumer<Long> call = now -> balancer.start("10.0.0.1", now - 40_000_000).end(outcome, now);
+        Consumer<Long> call =
+                now -> balancer.start("10.0.0.1", now - 40_000_000).end(outcome, now);
         for (int age = 30; age > 0; age--) {
             call.accept(System.nanoTime() - TimeUnit.SECONDS.toNanos(age));
         }
@@ -98,8 +92,7 @@ class CallsCommandTest {
                 .containsPattern("orders +1 +stock")
                 .doesNotContain("cart");
         assertThat(cluster.run("calls", "cart").code()).isZero();
-        assertThat(cluster.run("calls", "shop").out())
-                .contains("No caller with the starter since 2");
+        assertThat(cluster.run("calls", "shop").out()).contains("No caller with the starter since 2");
         assertThat(cluster.run("calls", "stok").out()).contains("Did you mean stock?");
     }
 
@@ -109,14 +102,14 @@ class CallsCommandTest {
                 JsonParser.parseString(cluster.run("calls", "--json").out()).getAsJsonObject();
 
         assertThat(graph.getAsJsonObject("callGraph").getAsJsonArray("edges")).hasSize(4);
-        assertThat(
-                        graph.getAsJsonArray("diagnosis")
-                                .get(0)
-                                .getAsJsonObject()
-                                .get("subject")
-                                .getAsString())
+        assertThat(graph.getAsJsonArray("diagnosis")
+                        .get(0)
+                        .getAsJsonObject()
+                        .get("subject")
+                        .getAsString())
                 .isEqualTo("stock");
-        assertThat(graph.getAsJsonObject("callGraph").get("since").getAsString()).endsWith("Z");
+        assertThat(graph.getAsJsonObject("callGraph").get("since").getAsString())
+                .endsWith("Z");
     }
 
     @Test
@@ -125,7 +118,10 @@ class CallsCommandTest {
                 .containsPattern("stock +[\\d.]+/s +100 % +0 % +6\\d ms")
                 .containsPattern("cart +[\\d.]+/s +0 % +0 % +6\\d ms")
                 .containsPattern("shop +none measured\\R");
-        assertThat(firstInstance("stock").getAsJsonObject("lastMinute").get("errors").getAsInt())
+        assertThat(firstInstance("stock")
+                        .getAsJsonObject("lastMinute")
+                        .get("errors")
+                        .getAsInt())
                 .isPositive();
         assertThat(firstInstance("shop").keySet()).contains("sampled").doesNotContain("lastMinute");
     }
@@ -140,14 +136,12 @@ class CallsCommandTest {
     @Test
     void aMinorityOfFailuresIsPrintedButFailsNoCommand() {
         try (TestCluster other = new TestCluster(KEY)) {
-            Balancer<String> balancer =
-                    new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
+            Balancer<String> balancer = new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
             other.start("stock", "").diagnostics().add(new NamedBalancer("stock", balancer));
             for (int i = 0; i < 200; i++) {
                 // The calls of the last ten seconds, none of which has a known duration.
                 long now = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(50L * (200 - i));
-                balancer.start("10.0.0.1", now)
-                        .end(i % 5 == 0 ? Outcome.ERROR : Outcome.SUCCESS, now);
+                balancer.start("10.0.0.1", now).end(i % 5 == 0 ? Outcome.ERROR : Outcome.SUCCESS, now);
             }
 
             for (String command : List.of("services", "services stock", "calls", "explain stock")) {
@@ -172,14 +166,7 @@ class CallsCommandTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "services",
-                "services stock",
-                "services shop",
-                "explain stock",
-                "explain orders",
-                "calls --all"
-            })
+            strings = {"services", "services stock", "services shop", "explain stock", "explain orders", "calls --all"})
     void otherCommandsReportFailingCalls(String command) {
         Result result = cluster.run(command.split(" "));
 
@@ -209,8 +196,6 @@ class CallsCommandTest {
         Result result = cluster.run(command.split(" "));
 
         assertThat(result.code()).isZero();
-        assertThat(result.out())
-                .containsPattern("cart-4 .* up ")
-                .containsPattern("cart-5 .* dead .* it died at");
+        assertThat(result.out()).containsPattern("cart-4 .* up ").containsPattern("cart-5 .* dead .* it died at");
     }
 }

@@ -13,17 +13,15 @@ import io.gossipdiscovery.internal.report.metrics.ServedRequests.Failure;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CanaryCommandTest {
 
@@ -35,10 +33,7 @@ class CanaryCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
         90 | 5 | 200 |  200 | Passed: orders 1.5 does no worse
         90 | 5 | 500 |   20 | higher error rate than the other versions. Mostly GET /a: 500.
         90 | 5 | 404 |   20 | more client errors than the other versions. Mostly GET /a: 404.
@@ -48,16 +43,13 @@ class CanaryCommandTest {
          2 | 99 | 200 |  20 | for less than a minute
          0 | 0 | 200 |   20 | Send traffic
         """)
-    void onlyEvidenceLetsAVersionPass(
-            int seconds, int perSecond, int status, int millis, String message) {
+    void onlyEvidenceLetsAVersionPass(int seconds, int perSecond, int status, int millis, String message) {
         serve(cluster.start("orders", "1.4"), 90, 5, 200, 20);
         serve(cluster.start("orders", "1.5"), seconds, perSecond, status, millis);
 
         Result result = check("orders", "1.5");
 
-        assertThat(result.out())
-                .contains(message)
-                .containsPattern("other versions +[\\d.]+/s +0 %");
+        assertThat(result.out()).contains(message).containsPattern("other versions +[\\d.]+/s +0 %");
         assertThat(result.code()).isEqualTo(message.startsWith("Passed") ? 0 : 1);
     }
 
@@ -73,12 +65,10 @@ class CanaryCommandTest {
         RunningNode mute = cluster.start("orders", "2.0");
         serve(mute, 90, 5, 200, 20);
         mute.messaging().respond("gossip-discovery.calls", query -> new byte[0]);
-        assertThat(check("orders", "2.0").out())
-                .contains("Failed: No answer has come from orders-3");
+        assertThat(check("orders", "2.0").out()).contains("Failed: No answer has come from orders-3");
 
         cluster.kill(mute);
-        TestCluster.await(
-                () -> check("orders", "2.0").out().contains("Failed: orders-3 has crashed"));
+        TestCluster.await(() -> check("orders", "2.0").out().contains("Failed: orders-3 has crashed"));
     }
 
     @ParameterizedTest
@@ -88,18 +78,16 @@ class CanaryCommandTest {
         serve(old, 90, 5, 200, 20);
         serve(cluster.start("orders", "1.5"), 90, 5, 200, 200);
         Balancer<Integer> balancer =
-                new Balancer<>(
-                        port -> new Target("127.0.0.1", port), () -> 0.5, Duration.ZERO, true);
+                new Balancer<>(port -> new Target("127.0.0.1", port), () -> 0.5, Duration.ZERO, true);
         balancer.update(
-                Stream.of(8001, 8002).map(it -> Candidate.of(it, Priority.HEALTHY)).toList(),
+                Stream.of(8001, 8002)
+                        .map(it -> Candidate.of(it, Priority.HEALTHY))
+                        .toList(),
                 ago(90));
         for (int age = 90; age >= 0; age--) {
             long end = ago(age);
             IntStream.range(0, 20)
-                    .forEach(
-                            any ->
-                                    balancer.start(8001, end - 20_000_000)
-                                            .end(Outcome.SUCCESS, end));
+                    .forEach(any -> balancer.start(8001, end - 20_000_000).end(Outcome.SUCCESS, end));
             balancer.start(8002, end - 200_000_000).end(outcome, end);
         }
         old.diagnostics().add(new NamedBalancer("orders", balancer));
@@ -113,20 +101,17 @@ class CanaryCommandTest {
         serve(cluster.start("orders", "1.4"), 90, 5, 200, 20);
         serve(cluster.start("orders", "1.5"), 90, 5, 200, 20);
         try (Relay relay = new Relay(cluster.address(0))) {
-            Result result =
-                    cluster.runWithKey(
-                            cluster.run("read-only-key").out().strip(),
-                            "canary",
-                            "orders",
-                            "--version=1.5",
-                            "--json",
-                            "--seed",
-                            relay.address());
+            Result result = cluster.runWithKey(
+                    cluster.run("read-only-key").out().strip(),
+                    "canary",
+                    "orders",
+                    "--version=1.5",
+                    "--json",
+                    "--seed",
+                    relay.address());
 
             assertThat(result.code()).isZero();
-            assertThat(result.out())
-                    .startsWith("{\"passed\":true")
-                    .contains("\"canary\":{\"calls\":");
+            assertThat(result.out()).startsWith("{\"passed\":true").contains("\"canary\":{\"calls\":");
         }
     }
 
@@ -148,8 +133,7 @@ class CanaryCommandTest {
         return System.nanoTime() - TimeUnit.SECONDS.toNanos(seconds);
     }
 
-    private static void serve(
-            RunningNode node, int seconds, int perSecond, int status, int millis) {
+    private static void serve(RunningNode node, int seconds, int perSecond, int status, int millis) {
         ServedRequests served = node.diagnostics().servedRequests();
         for (int i = seconds * perSecond - 1; i >= 0; i--) {
             long time = ago(i / perSecond);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-
 import io.gossipdiscovery.cli.internal.DefaultPort;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.internal.node.RunningNode;
@@ -13,14 +12,6 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -28,6 +19,12 @@ import java.nio.file.Path;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each command with an encrypted cluster of three nodes. Tests that change it use another one. */
 class CommandsTest {
@@ -71,13 +68,11 @@ class CommandsTest {
             Instance up = node.registered().get(0);
             node.register(up.withId("old").withStatus(InstanceStatus.DRAINING));
             TestCluster.await(() -> node.members().get(0).instances().size() == 2);
-            assertThat(other.run("services").out())
-                    .containsPattern("old .* no: it is about to stop");
+            assertThat(other.run("services").out()).containsPattern("old .* no: it is about to stop");
 
             node.deregister(up);
             TestCluster.await(() -> node.members().get(0).instances().size() == 1);
-            assertThat(other.run("services").out())
-                    .containsPattern("old .* yes: there is no better one");
+            assertThat(other.run("services").out()).containsPattern("old .* yes: there is no better one");
         }
     }
 
@@ -102,8 +97,7 @@ class CommandsTest {
             other.start("orders", "");
             Result diff = cluster.run("diff", text(0), other.address(0).toString());
             assertThat(diff.code()).isEqualTo(1);
-            assertThat(diff.out())
-                    .containsPattern("instance orders-1 at 127.0.0.1:8001 +unknown +up");
+            assertThat(diff.out()).containsPattern("instance orders-1 at 127.0.0.1:8001 +unknown +up");
         }
     }
 
@@ -124,8 +118,9 @@ class CommandsTest {
             assertThat(settings.code()).isEqualTo(1);
             assertThat(settings.out()).containsPattern("library +2 +1 +" + other.address(2));
 
-            JsonObject json =
-                    JsonParser.parseString(other.run("settings", "--json").out()).getAsJsonObject();
+            JsonObject json = JsonParser.parseString(
+                            other.run("settings", "--json").out())
+                    .getAsJsonObject();
             assertThat(json.getAsJsonArray("members")).hasSize(3);
             assertThat(json.getAsJsonArray("differences")).hasSize(1);
         }
@@ -137,19 +132,10 @@ class CommandsTest {
             other.start("cart", "1.4");
             Result tooEarly = other.run("wait", "cart", "--version", "1.5", "--timeout", "0");
             assertThat(tooEarly.code()).isEqualTo(1);
-            assertThat(tooEarly.out())
-                    .contains(other.address(0) + " knows 0 of 1 healthy instances");
+            assertThat(tooEarly.out()).contains(other.address(0) + " knows 0 of 1 healthy instances");
 
-            CompletableFuture<Result> waiting =
-                    CompletableFuture.supplyAsync(
-                            () ->
-                                    other.run(
-                                            "wait",
-                                            "cart",
-                                            "--version",
-                                            "1.5",
-                                            "--seen-by",
-                                            "all"));
+            CompletableFuture<Result> waiting = CompletableFuture.supplyAsync(
+                    () -> other.run("wait", "cart", "--version", "1.5", "--seen-by", "all"));
             other.start("cart", "1.5");
             assertThat(waiting.join().code()).isZero();
         }
@@ -165,10 +151,8 @@ class CommandsTest {
             assertThat(other.run("explain", "stock-3").code()).isZero();
 
             killed.close();
-            TestCluster.await(
-                    () ->
-                            first.diagnostics().explain(address).member().orElseThrow().status()
-                                    == MemberStatus.DEAD);
+            TestCluster.await(() ->
+                    first.diagnostics().explain(address).member().orElseThrow().status() == MemberStatus.DEAD);
             Result explanation = other.run("explain", address.toString());
             assertThat(explanation.code()).isEqualTo(1);
             assertThat(explanation.out()).contains("is dead for", "connection refused");
@@ -200,16 +184,12 @@ class CommandsTest {
         try (TestCluster other = new TestCluster("")) {
             other.start("cart", "");
             StringWriter out = new StringWriter();
-            Thread watch =
-                    new Thread(
-                            () ->
-                                    TestCluster.commandLine("", out, new StringWriter())
-                                            .execute(other.withSeed("watch")));
+            Thread watch = new Thread(
+                    () -> TestCluster.commandLine("", out, new StringWriter()).execute(other.withSeed("watch")));
             watch.start();
             TestCluster.await(() -> out.toString().contains("cluster: 1 nodes"));
             other.start("stock", "");
-            TestCluster.await(
-                    () -> out.toString().contains("instance stock-2 at 127.0.0.1:8002: up"));
+            TestCluster.await(() -> out.toString().contains("instance stock-2 at 127.0.0.1:8002: up"));
             watch.interrupt();
             watch.join();
         }
@@ -228,7 +208,8 @@ class CommandsTest {
     @Test
     void theKeyMayComeFromAFile(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("key"), KEY);
-        assertThat(cluster.runWithKey("", "members", "--key-file", file.toString()).code())
+        assertThat(cluster.runWithKey("", "members", "--key-file", file.toString())
+                        .code())
                 .isZero();
     }
 
@@ -249,7 +230,8 @@ class CommandsTest {
     @Test
     void withoutACommandTheHelpIsPrinted() {
         StringWriter err = new StringWriter();
-        assertThat(TestCluster.commandLine("", new StringWriter(), err).execute()).isEqualTo(2);
+        assertThat(TestCluster.commandLine("", new StringWriter(), err).execute())
+                .isEqualTo(2);
         assertThat(err.toString()).contains("Usage: gossip", "members", "Exit codes");
     }
 
@@ -290,18 +272,21 @@ class CommandsTest {
     void theReadOnlyKeyIsEnoughForEveryCommand(@TempDir Path folder) {
         String key = cluster.run("read-only-key").out();
         assertThat(key).startsWith("read-").hasLineCount(1).doesNotContain(KEY);
-        for (String command :
-                List.of("members", "services", "explain stock", "settings", "wait cart")) {
-            assertThat(cluster.runWithKey(key, command.split(" ")).code()).as(command).isZero();
+        for (String command : List.of("members", "services", "explain stock", "settings", "wait cart")) {
+            assertThat(cluster.runWithKey(key, command.split(" ")).code())
+                    .as(command)
+                    .isZero();
         }
         Path file = folder.resolve("debug.txt");
-        assertThat(cluster.runWithKey(key, "debug", "--file", file.toString()).code()).isZero();
+        assertThat(cluster.runWithKey(key, "debug", "--file", file.toString()).code())
+                .isZero();
         assertThat(file).content().contains("== node " + text(2)).doesNotContain(key.strip());
     }
 
     @Test
     void eachKeyOfARotationHasItsReadOnlyKey() {
-        String keys = cluster.runWithKey(EncryptionKey.generate(), "read-only-key").out();
+        String keys =
+                cluster.runWithKey(EncryptionKey.generate(), "read-only-key").out();
         assertThat(cluster.runWithKey(keys, "members").code()).isEqualTo(3);
 
         keys += cluster.runWithKey(KEY + ",plain", "read-only-key").out();

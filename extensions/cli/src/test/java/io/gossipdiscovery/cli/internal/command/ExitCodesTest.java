@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.model.ProblemKind;
-
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /** A problem that one node announces changes the exit code of commands that ask another node. */
 class ExitCodesTest {
@@ -48,9 +46,7 @@ class ExitCodesTest {
     @Test
     void anApplicationOfWhichNoMemberAnswersLeavesTheAnswerOpen() {
         CompletableFuture<byte[]> never = new CompletableFuture<>();
-        cluster.start("stock", "")
-                .messaging()
-                .respond("gossip-discovery.calls", query -> never.join());
+        cluster.start("stock", "").messaging().respond("gossip-discovery.calls", query -> never.join());
 
         Result result = cluster.run("services");
         never.complete(null);
@@ -69,15 +65,13 @@ class ExitCodesTest {
         awaitProblems(1);
         for (String command : new String[] {"reach", "members"}) {
             Result result = cluster.run(command);
-            assertThat(result.out())
-                    .contains(
-                            asked.self().address() + " does not receive TCP data from stock-2 at ");
+            assertThat(result.out()).contains(asked.self().address() + " does not receive TCP data from stock-2 at ");
             assertThat(result.code()).isOne();
         }
     }
 
     private void awaitProblems(int count) {
-        TestCluster.await(
-                () -> asked.members().stream().mapToInt(it -> it.problems().size()).sum() == count);
+        TestCluster.await(() ->
+                asked.members().stream().mapToInt(it -> it.problems().size()).sum() == count);
     }
 }

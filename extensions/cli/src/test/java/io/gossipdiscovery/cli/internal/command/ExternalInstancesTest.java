@@ -6,7 +6,6 @@ import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
-
 import org.junit.jupiter.api.Test;
 
 class ExternalInstancesTest {
@@ -19,15 +18,16 @@ class ExternalInstancesTest {
             registrar.externalInstances().register(DB, ExternalState.ELSEWHERE);
             TestCluster.await(() -> !registrar.catalog().all("db").isEmpty());
 
-            assertThat(cluster.run("services", "db").out())
-                    .contains("registered by " + cluster.address(0));
+            assertThat(cluster.run("services", "db").out()).contains("registered by " + cluster.address(0));
             assertThat(cluster.run("members").out()).contains("gateway-1", "(1 external)");
             Result explained = cluster.run("explain", "127.0.0.9:5432");
             assertThat(explained.code()).isZero();
-            assertThat(explained.out()).contains("REGISTERED BY", cluster.address(0).toString());
+            assertThat(explained.out())
+                    .contains("REGISTERED BY", cluster.address(0).toString());
 
             registrar.externalInstances().deregister(DB.key());
-            TestCluster.await(() -> !registrar.diagnostics().terminatedInstances().isEmpty());
+            TestCluster.await(
+                    () -> !registrar.diagnostics().terminatedInstances().isEmpty());
 
             Result services = cluster.run("services");
             assertThat(services.code()).isEqualTo(1);

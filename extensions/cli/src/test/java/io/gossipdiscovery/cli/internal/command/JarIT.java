@@ -3,13 +3,6 @@ package io.gossipdiscovery.cli.internal.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.processes.ChildProcess;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.slf4j.Logger;
-
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +13,11 @@ import java.util.List;
 import java.util.Properties;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.Logger;
 
 /** Tests gossip.jar, which contains its libraries. */
 @Tag("slow")
@@ -49,33 +47,28 @@ class JarIT {
 
     @Test
     void theJarHasOurLicense() throws IOException {
-        assertThat(read(JAR, "META-INF/LICENSE"))
-                .isEqualTo(Files.readString(Path.of("../../LICENSE")));
+        assertThat(read(JAR, "META-INF/LICENSE")).isEqualTo(Files.readString(Path.of("../../LICENSE")));
     }
 
     @Test
     void theListOfLicensesNamesExactlyTheLibrariesInTheJar() throws IOException {
-        List<String> listed =
-                read(JAR, THIRD_PARTY)
-                        .lines()
-                        .filter(line -> line.startsWith(PACKAGE))
-                        .map(line -> line.substring(PACKAGE.length()))
-                        .toList();
+        List<String> listed = read(JAR, THIRD_PARTY)
+                .lines()
+                .filter(line -> line.startsWith(PACKAGE))
+                .map(line -> line.substring(PACKAGE.length()))
+                .toList();
         try (ZipFile jar = new ZipFile(JAR.toFile())) {
-            List<String> found =
-                    jar.stream()
-                            .map(ZipEntry::getName)
-                            .filter(name -> name.endsWith(".class"))
-                            .map(name -> name.substring(0, name.lastIndexOf('/')).replace('/', '.'))
-                            .filter(name -> !name.startsWith("io.gossipdiscovery"))
-                            .map(
-                                    name ->
-                                            listed.stream()
-                                                    .filter(it -> (name + ".").startsWith(it + "."))
-                                                    .findFirst()
-                                                    .orElse(name))
-                            .distinct()
-                            .toList();
+            List<String> found = jar.stream()
+                    .map(ZipEntry::getName)
+                    .filter(name -> name.endsWith(".class"))
+                    .map(name -> name.substring(0, name.lastIndexOf('/')).replace('/', '.'))
+                    .filter(name -> !name.startsWith("io.gossipdiscovery"))
+                    .map(name -> listed.stream()
+                            .filter(it -> (name + ".").startsWith(it + "."))
+                            .findFirst()
+                            .orElse(name))
+                    .distinct()
+                    .toList();
 
             assertThat(found)
                     .as("each library needs its license, and its NOTICE file, in %s", THIRD_PARTY)
@@ -90,25 +83,22 @@ class JarIT {
             assertThat(jar.stream().filter(it -> it.getName().endsWith("/pom.properties")))
                     .filteredOn(it -> !it.getName().contains("gossipdiscovery"))
                     .isNotEmpty()
-                    .allSatisfy(
-                            entry -> {
-                                Properties pom = new Properties();
-                                pom.load(jar.getInputStream(entry));
-                                assertThat(lines)
-                                        .withFailMessage(
-                                                "%s lacks the version of %s", THIRD_PARTY, pom)
-                                        .anyMatch(it -> it.endsWith(" " + pom.get("version")));
-                            });
+                    .allSatisfy(entry -> {
+                        Properties pom = new Properties();
+                        pom.load(jar.getInputStream(entry));
+                        assertThat(lines)
+                                .withFailMessage("%s lacks the version of %s", THIRD_PARTY, pom)
+                                .anyMatch(it -> it.endsWith(" " + pom.get("version")));
+                    });
         }
     }
 
     @Test
     void theLicenseOfSlf4jIsThatOfTheVersionInTheJar() throws IOException, URISyntaxException {
-        Path slf4j =
-                Path.of(Logger.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path slf4j = Path.of(
+                Logger.class.getProtectionDomain().getCodeSource().getLocation().toURI());
 
-        assertThat(read(JAR, THIRD_PARTY))
-                .containsIgnoringWhitespaces(read(slf4j, "META-INF/LICENSE.txt"));
+        assertThat(read(JAR, THIRD_PARTY)).containsIgnoringWhitespaces(read(slf4j, "META-INF/LICENSE.txt"));
     }
 
     @Test

@@ -13,17 +13,15 @@ import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 class LaneCommandTest {
 
@@ -47,17 +45,16 @@ class LaneCommandTest {
         Result result = cluster.run("lane", "pr-42", "orders");
         assertThat(result.code()).isZero();
         assertThat(result.out()).startsWith("Gossip-Lane: ");
-        assertThat(
-                        shared.laneHeaders()
-                                .verify(result.out().strip().split(" ")[1])
-                                .map(LaneHeader::services))
+        assertThat(shared.laneHeaders()
+                        .verify(result.out().strip().split(" ")[1])
+                        .map(LaneHeader::services))
                 .contains(Set.of("orders"));
 
-        Result readOnly =
-                cluster.runWithKey(EncryptionKey.readOnlyText(KEY), "lane", "pr-42", "orders");
+        Result readOnly = cluster.runWithKey(EncryptionKey.readOnlyText(KEY), "lane", "pr-42", "orders");
         assertThat(readOnly.code()).isEqualTo(2);
         assertThat(readOnly.out()).isEmpty();
-        assertThat(cluster.runWithKey(EncryptionKey.generate(), "lane", "pr-42", "orders").code())
+        assertThat(cluster.runWithKey(EncryptionKey.generate(), "lane", "pr-42", "orders")
+                        .code())
                 .isEqualTo(3);
         assertThat(cluster.run("lane", "PR 42", "orders").code()).isEqualTo(2);
         assertThat(cluster.run("lane", "pr-42").code()).isEqualTo(2);
@@ -70,8 +67,7 @@ class LaneCommandTest {
         Result service = cluster.run("lane", "pr-42", "orders", "stok");
 
         assertThat(lane.code()).isOne();
-        assertThat(lane.err())
-                .contains("The lane pr-24 has no instance of orders", "Did you mean pr-42?");
+        assertThat(lane.err()).contains("The lane pr-24 has no instance of orders", "Did you mean pr-42?");
         assertThat(service.code()).isOne();
         assertThat(service.err()).contains("has no instance of stok", "It has orders.");
     }
@@ -80,10 +76,7 @@ class LaneCommandTest {
     void eachNamedServiceNeedsACallAndNoCallMayFail() {
         call(balancerOf(shared), Outcome.CLIENT_ERROR, 0);
 
-        awaitCheck(
-                "ORDERS",
-                0,
-                "0 of 1 calls failed. Redirects: 0. Client errors (4xx): 1. Over 1 s: 0.");
+        awaitCheck("ORDERS", 0, "0 of 1 calls failed. Redirects: 0. Client errors (4xx): 1. Over 1 s: 0.");
         awaitCheck("stock orders", 1, "0 of 1 calls failed");
 
         call(balancerOf(inLane), Outcome.ERROR, 0);
@@ -139,14 +132,16 @@ class LaneCommandTest {
         awaitCheck("orders", 0, "0 of 1 calls failed");
 
         // The port of this instance stays open, so its application may still make calls.
-        Instance shop = Instance.of("shop", "shop-1", "127.0.0.1", cluster.address(0).port());
+        Instance shop =
+                Instance.of("shop", "shop-1", "127.0.0.1", cluster.address(0).port());
         RunningNode silent = cluster.startApart("127.0.0.1", 0, shop);
         TestCluster.await(() -> !shared.catalog().all("shop").isEmpty());
         silent.close();
 
         Result result = check(start, "orders");
         assertThat(result.code()).isEqualTo(3);
-        assertThat(result.out()).contains("no complete answer from " + silent.self().address());
+        assertThat(result.out())
+                .contains("no complete answer from " + silent.self().address());
     }
 
     @Test
@@ -155,7 +150,8 @@ class LaneCommandTest {
 
         assertThat(check(start.plusSeconds(3600), "orders").code()).isEqualTo(2);
         assertThat(check(start.minusSeconds(900), "orders").code()).isEqualTo(2);
-        assertThat(check(inLane.self().started().minusSeconds(10), "orders").code()).isOne();
+        assertThat(check(inLane.self().started().minusSeconds(10), "orders").code())
+                .isOne();
 
         inLane.close();
         TestCluster.await(() -> shared.catalog().lanes().isEmpty());
@@ -168,15 +164,14 @@ class LaneCommandTest {
      * call came after the start.
      */
     private void awaitCheck(String services, int code, String counts) {
-        TestCluster.await(
-                () -> {
-                    Result result = check(start, services);
-                    boolean hasCounts = result.out().contains(counts);
-                    if (hasCounts) {
-                        assertThat(result.code()).as(result.out()).isEqualTo(code);
-                    }
-                    return hasCounts;
-                });
+        TestCluster.await(() -> {
+            Result result = check(start, services);
+            boolean hasCounts = result.out().contains(counts);
+            if (hasCounts) {
+                assertThat(result.code()).as(result.out()).isEqualTo(code);
+            }
+            return hasCounts;
+        });
     }
 
     private Result check(Instant start, String services) {
@@ -185,8 +180,7 @@ class LaneCommandTest {
     }
 
     private static Balancer<String> balancerOf(RunningNode caller) {
-        Balancer<String> balancer =
-                new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, false);
+        Balancer<String> balancer = new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, false);
         caller.diagnostics().setLaneCalls(() -> Map.of("orders@pr-42", balancer.window()));
         return balancer;
     }
@@ -199,11 +193,12 @@ class LaneCommandTest {
     @Test
     void waitCountsEitherTheLaneOrTheSharedInstances() {
         assertThat(cluster.run("wait", "orders", "--lane", "pr-42").out())
-                .contains(
-                        "2 of 2 nodes would call at least 1 instance of orders in the lane pr-42");
-        assertThat(cluster.run("wait", "orders", "--lane", "pr-43", "--timeout", "0").code())
+                .contains("2 of 2 nodes would call at least 1 instance of orders in the lane pr-42");
+        assertThat(cluster.run("wait", "orders", "--lane", "pr-43", "--timeout", "0")
+                        .code())
                 .isOne();
-        assertThat(cluster.run("wait", "orders", "--instances", "2", "--timeout", "0").code())
+        assertThat(cluster.run("wait", "orders", "--instances", "2", "--timeout", "0")
+                        .code())
                 .isOne();
         assertThat(cluster.run("wait", "orders").out()).contains("1 of 1 nodes");
     }
@@ -212,10 +207,10 @@ class LaneCommandTest {
     @Tag("slow")
     void whatALaneAnnouncesIsOnlyItsOwnProblem() {
         inLane.diagnostics().addSetting("spring-boot", "newer");
-        inLane.externalInstances()
-                .announce(ProblemKind.BRIDGE_OPEN, Optional.of("It has no token."));
+        inLane.externalInstances().announce(ProblemKind.BRIDGE_OPEN, Optional.of("It has no token."));
         TestCluster.await(() -> !inLane.diagnostics().problems().isEmpty());
-        TestCluster.await(() -> shared.members().stream().anyMatch(it -> !it.problems().isEmpty()));
+        TestCluster.await(
+                () -> shared.members().stream().anyMatch(it -> !it.problems().isEmpty()));
 
         assertThat(shared.diagnostics().problems()).isEmpty();
         assertThat(cluster.run("members").code()).isZero();
@@ -224,19 +219,18 @@ class LaneCommandTest {
 
     @Test
     void aLaneIsListedAndItsCrashChangesNoExitCode() {
-        assertThat(cluster.run("services").out())
-                .containsPattern("orders@pr-42 .* only by lane requests");
+        assertThat(cluster.run("services").out()).containsPattern("orders@pr-42 .* only by lane requests");
         assertThat(cluster.run("members").out()).contains("orders-2@pr-42");
 
         inLane.close();
         TestCluster.await(() -> shared.catalog().lanes().isEmpty());
 
-        for (Result it :
-                new Result[] {cluster.run("services"), cluster.run("services", "orders")}) {
+        for (Result it : new Result[] {cluster.run("services"), cluster.run("services", "orders")}) {
             assertThat(it.out()).doesNotContain("pr-42");
             assertThat(it.code()).isZero();
         }
-        assertThat(cluster.run("wait", "orders", "--lane", "pr-42", "--timeout", "0").code())
+        assertThat(cluster.run("wait", "orders", "--lane", "pr-42", "--timeout", "0")
+                        .code())
                 .isOne();
         assertThat(shared.diagnostics().terminatedInstances()).isEmpty();
     }

@@ -9,10 +9,6 @@ import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -21,6 +17,8 @@ import java.net.ServerSocket;
 import java.net.SocketException;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** The command line shows what the nodes conclude, including what their member lists do not say. */
 class NodeSelectionsTest {
@@ -32,8 +30,7 @@ class NodeSelectionsTest {
         assumeTrue(host.isPresent(), "This machine has only loopback addresses");
         Instance second = Instance.of("cart", "cart-new", host.get(), 8080).withVersion("2");
         try (TestCluster cluster = new TestCluster(EncryptionKey.generate())) {
-            List<RunningNode> callers =
-                    List.of(cluster.start("cart", "1"), cluster.start("cart", "1"));
+            List<RunningNode> callers = List.of(cluster.start("cart", "1"), cluster.start("cart", "1"));
             int port = 0;
             for (int crashes = 0; crashes <= 3; crashes++) {
                 try (RunningNode node = cluster.startApart(host.get(), port, second)) {
@@ -51,8 +48,7 @@ class NodeSelectionsTest {
                         assertThat(wait.code()).isEqualTo(1);
                         assertThat(wait.out().strip()).endsWith("know 0 of 1 healthy instances");
                         assertThat(cluster.run("services").out())
-                                .containsPattern(
-                                        "cart-new .* flapping .* no: it has failed and come back");
+                                .containsPattern("cart-new .* flapping .* no: it has failed and come back");
                     }
                 }
             }
@@ -66,9 +62,7 @@ class NodeSelectionsTest {
             RunningNode caller = cluster.start("cart", "");
             RunningNode agent = cluster.start("agent", "");
             agent.externalInstances()
-                    .register(
-                            Instance.of("db", "db-1", "127.0.0.1", database.getLocalPort()),
-                            ExternalState.ELSEWHERE);
+                    .register(Instance.of("db", "db-1", "127.0.0.1", database.getLocalPort()), ExternalState.ELSEWHERE);
             TestCluster.await(() -> !caller.catalog().all("db").isEmpty());
 
             cluster.kill(agent);
@@ -86,11 +80,7 @@ class NodeSelectionsTest {
     private static Optional<String> outerAddress() throws SocketException {
         return NetworkInterface.networkInterfaces()
                 .flatMap(NetworkInterface::inetAddresses)
-                .filter(
-                        it ->
-                                it instanceof Inet4Address
-                                        && !it.isLoopbackAddress()
-                                        && !it.isLinkLocalAddress())
+                .filter(it -> it instanceof Inet4Address && !it.isLoopbackAddress() && !it.isLinkLocalAddress())
                 .map(InetAddress::getHostAddress)
                 .findFirst();
     }

@@ -2,12 +2,11 @@ package io.gossipdiscovery.cli.internal.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import java.io.StringWriter;
 
 /** Tests the mistakes with which {@code agent} does not start. */
 @Timeout(60)
@@ -59,8 +58,7 @@ class NodeUsageTest {
 
     private static String error(String key, String arguments) {
         StringWriter err = new StringWriter();
-        int code =
-                TestCluster.commandLine(key, new StringWriter(), err).execute(arguments.split(" "));
+        int code = TestCluster.commandLine(key, new StringWriter(), err).execute(arguments.split(" "));
         assertThat(code).as("%s", err).isEqualTo(2);
         return err.toString();
     }

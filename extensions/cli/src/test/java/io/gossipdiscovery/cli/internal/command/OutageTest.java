@@ -3,13 +3,11 @@ package io.gossipdiscovery.cli.internal.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
-
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -57,9 +55,7 @@ class OutageTest {
                 .contains("vets has no instance (since 2", "The last one, visits-2, was stopped.")
                 .doesNotContain("customers has no");
         assertThat(run("services customers").code()).isZero();
-        assertThat(run("services VETS").out())
-                .contains("vets has no instance")
-                .doesNotContain("visits");
+        assertThat(run("services VETS").out()).contains("vets has no instance").doesNotContain("visits");
         assertThat(JsonParser.parseString(run("services --json").out()).getAsJsonArray())
                 .extracting(it -> it.getAsJsonObject().get("status").getAsString())
                 .containsExactly("up", "up", "dead", "left");
@@ -116,21 +112,17 @@ class OutageTest {
             RunningNode caller = other.start("cart", "");
             RunningNode stock = other.start("stock", "");
             Instance instance = stock.registered().get(0);
-            TestCluster.await(
-                    () -> {
-                        caller.diagnostics().reportUnreachable(stock.self(), instance);
-                        return !stock.diagnostics().unreachableInstances().isEmpty();
-                    });
+            TestCluster.await(() -> {
+                caller.diagnostics().reportUnreachable(stock.self(), instance);
+                return !stock.diagnostics().unreachableInstances().isEmpty();
+            });
             Result unreachable = other.run("explain", "stock");
             assertThat(unreachable.code()).isEqualTo(1);
-            assertThat(unreachable.out())
-                    .contains("A caller could not connect to stock-2 at 127.0.0.1:8002");
+            assertThat(unreachable.out()).contains("A caller could not connect to stock-2 at 127.0.0.1:8002");
 
             stock.register(instance.withStatus(InstanceStatus.DOWN));
-            TestCluster.await(
-                    () ->
-                            caller.select("stock").instances().isEmpty()
-                                    && stock.select("stock").instances().isEmpty());
+            TestCluster.await(() -> caller.select("stock").instances().isEmpty()
+                    && stock.select("stock").instances().isEmpty());
             Result down = other.run("explain", "stock");
             assertThat(down.code()).isEqualTo(1);
             assertThat(down.out())

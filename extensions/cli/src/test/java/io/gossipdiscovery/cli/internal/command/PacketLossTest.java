@@ -3,13 +3,11 @@ package io.gossipdiscovery.cli.internal.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Address;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BiPredicate;
+import org.junit.jupiter.api.Test;
 
 /** Two networks with 50 nodes each. */
 class PacketLossTest {
@@ -31,8 +29,7 @@ class PacketLossTest {
     @Test
     void aBlockedNodeIsOneLine() {
         Address blocked = NODES.get(0);
-        assertThat(summary((from, to) -> to.equals(blocked)))
-                .containsExactly("from all nodes to 10.0.1.1:7946");
+        assertThat(summary((from, to) -> to.equals(blocked))).containsExactly("from all nodes to 10.0.1.1:7946");
         assertThat(summary((from, to) -> to.equals(blocked) && isIn(from, "10.0.3.")))
                 .containsExactly("from 10.0.3.* to 10.0.1.1:7946");
     }
@@ -40,15 +37,9 @@ class PacketLossTest {
     @Test
     void singlePairsAreGroupedByTheirSender() {
         Address sender = NODES.get(0);
-        assertThat(
-                        summary(
-                                (from, to) ->
-                                        from.equals(sender)
-                                                && NODES.indexOf(to) % 2 == 1
-                                                && NODES.indexOf(to) < 14))
-                .containsExactly(
-                        "from 10.0.1.1:7946 to 10.0.3.1:7946, 10.0.3.2:7946, 10.0.3.3:7946,"
-                                + " 10.0.3.4:7946, 10.0.3.5:7946 and 2 others");
+        assertThat(summary((from, to) -> from.equals(sender) && NODES.indexOf(to) % 2 == 1 && NODES.indexOf(to) < 14))
+                .containsExactly("from 10.0.1.1:7946 to 10.0.3.1:7946, 10.0.3.2:7946, 10.0.3.3:7946,"
+                        + " 10.0.3.4:7946, 10.0.3.5:7946 and 2 others");
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.cli.internal.command;
 
 import io.gossipdiscovery.model.Address;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -40,15 +39,13 @@ final class Relay implements AutoCloseable {
     }
 
     private static void inBackground(SocketTask task) {
-        Thread thread =
-                new Thread(
-                        () -> {
-                            try {
-                                task.run();
-                            } catch (IOException closed) {
-                                // The other side or the test has closed the socket.
-                            }
-                        });
+        Thread thread = new Thread(() -> {
+            try {
+                task.run();
+            } catch (IOException closed) {
+                // The other side or the test has closed the socket.
+            }
+        });
         thread.setDaemon(true);
         thread.start();
     }

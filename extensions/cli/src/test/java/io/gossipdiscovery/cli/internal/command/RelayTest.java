@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.model.Address;
-
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
+import org.junit.jupiter.api.Test;
 
 /** A relay passes the connections for one address to a node with another one. */
 class RelayTest {
@@ -22,9 +20,9 @@ class RelayTest {
                 Result diff = cluster.run("diff", node.toString(), relayed);
 
                 assertThat(diff.code()).isNotZero();
-                assertThat(diff.err())
-                        .contains("Asked " + relayed + ", but the node " + node + " answered");
-                assertThat(cluster.run("wait", "orders", "--seed", relayed).code()).isZero();
+                assertThat(diff.err()).contains("Asked " + relayed + ", but the node " + node + " answered");
+                assertThat(cluster.run("wait", "orders", "--seed", relayed).code())
+                        .isZero();
             }
         }
     }

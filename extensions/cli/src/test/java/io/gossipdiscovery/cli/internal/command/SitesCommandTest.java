@@ -11,19 +11,16 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.SiteLink.State;
-
+import java.time.Duration;
+import java.time.Instant;
+import java.util.SortedMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.SortedMap;
-
 /** The commands ask a node that is no link node. Site us has three orders, and a ledger. */
 class SitesCommandTest {
-    private final TestCluster cluster =
-            new TestCluster("kW6m0PNm3WbmYc1nYg9hLr0lQyJm7S2cXo5vT8aUeZk=");
+    private final TestCluster cluster = new TestCluster("kW6m0PNm3WbmYc1nYg9hLr0lQyJm7S2cXo5vT8aUeZk=");
     private RunningNode orders;
     private RunningNode link;
 
@@ -55,29 +52,20 @@ class SitesCommandTest {
                 "us: only one link node works");
         assertResult(cluster.run("sites", "us"), 0, "Imported: orders--us");
         assertResult(cluster.run("sites", "ap"), 1, "No other site is called ap.");
-        assertThat(cluster.run("members").out())
-                .contains("(link to us)")
-                .doesNotContain("external");
+        assertThat(cluster.run("members").out()).contains("(link to us)").doesNotContain("external");
 
         announce(State.LINKED, "us does not export stock");
-        assertResult(
-                cluster.run("sites"),
-                1,
-                "Site us is not fully usable. Reason: us does not export stock.");
+        assertResult(cluster.run("sites"), 1, "Site us is not fully usable. Reason: us does not export stock.");
 
         announce(State.DISCONNECTED, "");
-        assertResult(
-                cluster.run("sites", "--json"), 1, "\"state\":\"disconnected\"", "\"instances\":8");
+        assertResult(cluster.run("sites", "--json"), 1, "\"state\":\"disconnected\"", "\"instances\":8");
         assertResult(cluster.run("services"), 0, "See: sites");
         assertResult(cluster.run("services", "orders"), 0, "no: its site is disconnected");
         assertResult(cluster.run("services", "ledger--us"), 1, "yes, but its site is disconnected");
         assertResult(cluster.run("wait", "ledger--us", "--timeout", "0"), 1, "0 of 1");
 
         cluster.kill(link);
-        assertResult(
-                cluster.run("sites"),
-                1,
-                "Site us is disconnected. Reason: no link node of eu replies.");
+        assertResult(cluster.run("sites"), 1, "Site us is disconnected. Reason: no link node of eu replies.");
     }
 
     @Test
@@ -86,8 +74,7 @@ class SitesCommandTest {
         assertResult(cluster.run("explain", "orders-2--us"), 1, "is not needed now", "site us");
         assertResult(cluster.run("services", "orders--eu"), 0, "orders-1");
 
-        assertResult(
-                cluster.run("wait", "orders", "--instances", "2", "--timeout", "0"), 1, "1 of 2");
+        assertResult(cluster.run("wait", "orders", "--instances", "2", "--timeout", "0"), 1, "1 of 2");
 
         orders.deregister(own);
         TestCluster.await(() -> link.catalog().all("orders").isEmpty());
@@ -96,14 +83,9 @@ class SitesCommandTest {
         assertResult(cluster.run("sites"), 0, failover);
         assertResult(cluster.run("sites", "--json"), 0, "\"shares\":{\"orders\":1.0");
         assertResult(cluster.run("services", "orders"), 1, "orders fails over to us");
-        assertResult(
-                cluster.run("explain", "orders"),
-                0,
-                "2 of 2 nodes would call",
-                "orders fails over to us");
+        assertResult(cluster.run("explain", "orders"), 0, "2 of 2 nodes would call", "orders fails over to us");
         assertResult(cluster.run("explain", "orders-1"), 1, "was deregistered");
-        assertResult(
-                cluster.run("wait", "orders", "--timeout", "0"), 1, "No node knows an instance");
+        assertResult(cluster.run("wait", "orders", "--timeout", "0"), 1, "No node knows an instance");
         assertResult(cluster.run("wait", "orders--us", "--instances", "3"), 0, "2 of 2 nodes");
         assertResult(cluster.run("wait", "ledger--us", "--instances", "5"), 0, "2 of 2 nodes");
 
@@ -113,24 +95,17 @@ class SitesCommandTest {
 
     @Test
     void aServiceWhoseOnlyImportCannotBeCalledHasNoInstance() {
-        Instance tax =
-                Instance.of("tax", "tax-1", "10.9.0.9", 80)
-                        .withRemote(new Instance.Remote("us", true, true, 0));
-        link.externalInstances()
-                .register(tax.withStatus(InstanceStatus.OUT_OF_SERVICE), ExternalState.ELSEWHERE);
+        Instance tax = Instance.of("tax", "tax-1", "10.9.0.9", 80).withRemote(new Instance.Remote("us", true, true, 0));
+        link.externalInstances().register(tax.withStatus(InstanceStatus.OUT_OF_SERVICE), ExternalState.ELSEWHERE);
         TestCluster.await(() -> !orders.catalog().remote("tax").isEmpty());
 
-        assertResult(
-                cluster.run("services"),
-                1,
-                "tax has no instance. Those in other sites cannot be called.");
+        assertResult(cluster.run("services"), 1, "tax has no instance. Those in other sites cannot be called.");
     }
 
     @Test
     void drainedSitesAreShownAndAreNoProblem() {
         register("orders", "orders-2", 2, new Instance.Remote("us", true, true, 0, 0));
-        SiteLink report =
-                new SiteLink("eu", "us", 0, State.LINKED, Instant.EPOCH, Duration.ZERO, "", 30);
+        SiteLink report = new SiteLink("eu", "us", 0, State.LINKED, Instant.EPOCH, Duration.ZERO, "", 30);
         announce(report);
 
         assertResult(
@@ -148,8 +123,7 @@ class SitesCommandTest {
         announce(State.DISCONNECTED, "us does not answer");
 
         assertThat(DiffCommand.differences(before, facts()))
-                .containsExactly(
-                        new Difference("site us", "linked", "disconnected, us does not answer"));
+                .containsExactly(new Difference("site us", "linked", "disconnected, us does not answer"));
         assertThat(before)
                 .containsEntry("instance orders--us/orders-2 at 10.9.0.2:80", "up")
                 .containsEntry("service orders", "no calls leave this site");

@@ -3,7 +3,6 @@ package io.gossipdiscovery.cli.internal.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
-
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.internal.report.answers.MemberDetails;
 import io.gossipdiscovery.internal.report.answers.NodeReport;
@@ -21,16 +20,6 @@ import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -47,6 +36,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the command line prints contains no key, and no control character that a node has sent. */
 class TerminalTest {
@@ -54,8 +51,7 @@ class TerminalTest {
     private static final String[] RAW = {"\u001b", "\u009b", "\u202e", "\nforged line"};
 
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    private final NodeId node =
-            new NodeId(Address.of(server.getInetAddress(), server.getLocalPort()), 1);
+    private final NodeId node = new NodeId(Address.of(server.getInetAddress(), server.getLocalPort()), 1);
     private volatile boolean sendsOnlyDetails;
 
     private volatile WireVersions versions = WireVersions.CURRENT;
@@ -79,12 +75,11 @@ class TerminalTest {
         String json = run("settings", "--json").out();
 
         assertThat(json).doesNotContain(RAW);
-        assertThat(
-                        JsonParser.parseString(json)
-                                .getAsJsonObject()
-                                .getAsJsonObject("common")
-                                .get("version")
-                                .getAsString())
+        assertThat(JsonParser.parseString(json)
+                        .getAsJsonObject()
+                        .getAsJsonObject("common")
+                        .get("version")
+                        .getAsString())
                 .isEqualTo(HOSTILE);
     }
 
@@ -142,9 +137,9 @@ class TerminalTest {
                 DataInputStream in = new DataInputStream(client.getInputStream());
                 in.readInt(); // the kind of frame
                 ByteBuffer bytes = ByteBuffer.wrap(in.readNBytes(in.readInt()));
-                Packet request =
-                        new PacketReader("test").read(TransportKind.TCP, node.address(), bytes);
-                client.getOutputStream().write(Frame.PACKET.wrap(answer(request)).array());
+                Packet request = new PacketReader("test").read(TransportKind.TCP, node.address(), bytes);
+                client.getOutputStream()
+                        .write(Frame.PACKET.wrap(answer(request)).array());
             } catch (IOException e) {
                 // the test has ended
             }
@@ -152,27 +147,23 @@ class TerminalTest {
     }
 
     private ByteBuffer answer(Packet request) {
-        Message answer =
-                request.message() instanceof Message.ViewRequest && !sendsOnlyDetails
-                        ? new Message.View(0, true)
-                        : new Message.ReadResponse(0, true, hostileAnswer(request.message()));
+        Message answer = request.message() instanceof Message.ViewRequest && !sendsOnlyDetails
+                ? new Message.View(0, true)
+                : new Message.ReadResponse(0, true, hostileAnswer(request.message()));
         PacketWriter writer = new PacketWriter("test", 4096);
         int version = versions.highestCommon(request.header().spoken());
-        writer.begin(
-                new Packet.Header(version, versions, node, request.sender().generation()), answer);
+        writer.begin(new Packet.Header(version, versions, node, request.sender().generation()), answer);
         writer.add(RumorCodec.encode(new Rumor.Alive(node, 1)));
         return writer.finish();
     }
 
     private byte[] hostileAnswer(Message message) {
-        ReadOnlyRequest<?> request =
-                message instanceof Message.ReadRequest it
-                        ? ReadOnlyRequest.decode(it.content()).orElseThrow()
-                        : null;
+        ReadOnlyRequest<?> request = message instanceof Message.ReadRequest it
+                ? ReadOnlyRequest.decode(it.content()).orElseThrow()
+                : null;
         if (request instanceof ReadOnlyRequest.Details it) {
             MemberDetails.Step step = new MemberDetails.Step(Instant.EPOCH, false, HOSTILE);
-            return it.encodeResponse(
-                    Optional.of(new MemberDetails(node, MemberStatus.ALIVE, List.of(step))));
+            return it.encodeResponse(Optional.of(new MemberDetails(node, MemberStatus.ALIVE, List.of(step))));
         }
         if (request instanceof ReadOnlyRequest.Selections it && !sendsOnlyDetails) {
             return it.encodeResponse(it.anyResponse());
@@ -182,10 +173,7 @@ class TerminalTest {
         }
         if (request instanceof ReadOnlyRequest.Report it) {
             return it.encodeResponse(
-                    new NodeReport(
-                            new TreeMap<>(Map.of("version", HOSTILE)),
-                            List.of(),
-                            List.of(HOSTILE)));
+                    new NodeReport(new TreeMap<>(Map.of("version", HOSTILE)), List.of(), List.of(HOSTILE)));
         }
         return HOSTILE.getBytes(StandardCharsets.UTF_8);
     }

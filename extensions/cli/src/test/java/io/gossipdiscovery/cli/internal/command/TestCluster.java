@@ -9,9 +9,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeMetadata;
-
-import picocli.CommandLine;
-
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.reflect.Proxy;
@@ -25,6 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import picocli.CommandLine;
 
 /** Real nodes on loopback, and the command line that reads them. */
 public final class TestCluster implements AutoCloseable {
@@ -102,9 +100,7 @@ public final class TestCluster implements AutoCloseable {
 
     /** Starts a node that sends nothing to another one by UDP. */
     RunningNode startWithoutUdpTo(Address blocked, String service) {
-        return startDropping(
-                service,
-                (method, arguments) -> method.equals("sendUdp") && arguments[0].equals(blocked));
+        return startDropping(service, (method, arguments) -> method.equals("sendUdp") && arguments[0].equals(blocked));
     }
 
     /**
@@ -113,8 +109,7 @@ public final class TestCluster implements AutoCloseable {
     RunningNode startWithoutLargeTcp(String service) {
         return startDropping(
                 service,
-                (method, arguments) ->
-                        method.equals("sendTcp") && ((ByteBuffer) arguments[1]).remaining() > 1460);
+                (method, arguments) -> method.equals("sendTcp") && ((ByteBuffer) arguments[1]).remaining() > 1460);
     }
 
     /**
@@ -127,14 +122,12 @@ public final class TestCluster implements AutoCloseable {
                 "",
                 (eventLoop, ip, port) -> {
                     Transport transport = Network.SOCKETS.bind(eventLoop, ip, port);
-                    return (Transport)
-                            Proxy.newProxyInstance(
-                                    Transport.class.getClassLoader(),
-                                    new Class<?>[] {Transport.class},
-                                    (proxy, method, arguments) ->
-                                            isDropped.test(method.getName(), arguments)
-                                                    ? null
-                                                    : method.invoke(transport, arguments));
+                    return (Transport) Proxy.newProxyInstance(
+                            Transport.class.getClassLoader(),
+                            new Class<?>[] {Transport.class},
+                            (proxy, method, arguments) -> isDropped.test(method.getName(), arguments)
+                                    ? null
+                                    : method.invoke(transport, arguments));
                 },
                 0);
     }
@@ -150,9 +143,8 @@ public final class TestCluster implements AutoCloseable {
         RunningNode node = RunningNode.start(config, List.of(), network);
         nodes.add(node);
         started++;
-        node.register(
-                Instance.of(service, service + "-" + started, "127.0.0.1", 8000 + started)
-                        .withVersion(version));
+        node.register(Instance.of(service, service + "-" + started, "127.0.0.1", 8000 + started)
+                .withVersion(version));
         await(() -> nodes.stream().allMatch(it -> instances(it) == nodes.size()));
         return node;
     }
@@ -162,12 +154,11 @@ public final class TestCluster implements AutoCloseable {
      * nodes for which this cluster waits, and the caller must close it.
      */
     RunningNode startApart(String host, int port, Instance instance) {
-        NodeConfig config =
-                NodeConfig.local()
-                        .cluster("test")
-                        .bind(host, port)
-                        .key(key)
-                        .seeds(address(0).toString());
+        NodeConfig config = NodeConfig.local()
+                .cluster("test")
+                .bind(host, port)
+                .key(key)
+                .seeds(address(0).toString());
         RunningNode node = RunningNode.start(config, List.of(), Network.SOCKETS);
         node.register(instance);
         return node;
@@ -175,22 +166,19 @@ public final class TestCluster implements AutoCloseable {
 
     /** Starts a node in a lane, which the caller must close. */
     RunningNode startInLane(String service, String lane) {
-        NodeConfig config =
-                NodeConfig.local()
-                        .cluster("test")
-                        .bind("127.0.0.1", 0)
-                        .labels(Map.of(NodeMetadata.LANE, lane))
-                        .seeds(address(0).toString());
-        RunningNode node =
-                RunningNode.start(
-                        key.isEmpty() ? config : config.key(key), List.of(), Network.SOCKETS);
-        node.register(
-                Instance.of(
-                        service,
-                        service + "-" + ++started,
-                        "127.0.0.1",
-                        node.self().address().port()));
-        await(() -> nodes.stream().noneMatch(it -> it.catalog().inLane(service, lane).isEmpty()));
+        NodeConfig config = NodeConfig.local()
+                .cluster("test")
+                .bind("127.0.0.1", 0)
+                .labels(Map.of(NodeMetadata.LANE, lane))
+                .seeds(address(0).toString());
+        RunningNode node = RunningNode.start(key.isEmpty() ? config : config.key(key), List.of(), Network.SOCKETS);
+        node.register(Instance.of(
+                service,
+                service + "-" + ++started,
+                "127.0.0.1",
+                node.self().address().port()));
+        await(() -> nodes.stream()
+                .noneMatch(it -> it.catalog().inLane(service, lane).isEmpty()));
         return node;
     }
 

@@ -4,23 +4,15 @@ import static io.gossipdiscovery.cli.internal.command.TestCluster.await;
 import static io.gossipdiscovery.internal.transport.TcpProbe.Result.ACCEPTED;
 import static io.gossipdiscovery.internal.transport.TcpProbe.Result.NO_REPLY;
 import static io.gossipdiscovery.internal.transport.TcpProbe.Result.REFUSED;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
-import picocli.CommandLine;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -30,6 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 class FixedAddressServiceTest {
     private static final String DB = "db=127.0.0.1:5432";
@@ -49,8 +44,7 @@ class FixedAddressServiceTest {
 
     /** Returns the services of these options. The first word is the value of {@code --service}. */
     private static List<FixedAddressService> services(RunningNode node, String options) {
-        return CommandLine.populateCommand(
-                        new ServiceOptions(), ("--service " + options).split(" "))
+        return CommandLine.populateCommand(new ServiceOptions(), ("--service " + options).split(" "))
                 .services()
                 .stream()
                 .map(it -> new FixedAddressService(node, it))
@@ -91,14 +85,16 @@ class FixedAddressServiceTest {
         reaches.update(ACCEPTED);
         await(() -> listed(second).size() == 1);
         cutOff.update(ACCEPTED);
-        await(() -> first.members().stream().noneMatch(it -> it.externalInstances().isEmpty()));
+        await(() ->
+                first.members().stream().noneMatch(it -> it.externalInstances().isEmpty()));
         assertThat(listed(first)).hasSize(1);
 
         cutOff.update(NO_REPLY);
         cutOff.update(NO_REPLY);
         assertThat(second.externalInstances().all()).hasSize(1);
         IntStream.range(0, 3).forEach(i -> cutOff.update(NO_REPLY));
-        await(() -> first.members().stream().anyMatch(it -> it.externalInstances().isEmpty()));
+        await(() ->
+                first.members().stream().anyMatch(it -> it.externalInstances().isEmpty()));
         assertThat(listed(first)).singleElement().matches(it -> it.state() == InstanceState.UP);
 
         reaches.update(REFUSED);
@@ -126,33 +122,26 @@ class FixedAddressServiceTest {
 
     @Test
     void tagsAndMetadataBelongToThePrecedingService() {
-        String options =
-                "a=1 --tag x=Y --metadata k=v=w --tag z --service b=2 --service c=3 --tag z";
+        String options = "a=1 --tag x=Y --metadata k=v=w --tag z --service b=2 --service c=3 --tag z";
 
         assertThat(services(first, options))
                 .map(it -> Map.copyOf(it.instance().metadata()))
-                .containsExactly(
-                        Map.of("tag.0", "x=Y", "tag.1", "z", "k", "v=w"),
-                        Map.of(),
-                        Map.of("tag.0", "z"));
+                .containsExactly(Map.of("tag.0", "x=Y", "tag.1", "z", "k", "v=w"), Map.of(), Map.of("tag.0", "z"));
     }
 
     @Test
     void theStatusFollowsTheHealthCheck() throws IOException {
         AtomicInteger answer = new AtomicInteger();
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        server.createContext(
-                "/healthz",
-                exchange -> {
-                    try (exchange) {
-                        if (answer.get() != NO_ANSWER) {
-                            exchange.sendResponseHeaders(answer.get(), -1);
-                        }
-                    }
-                });
+        server.createContext("/healthz", exchange -> {
+            try (exchange) {
+                if (answer.get() != NO_ANSWER) {
+                    exchange.sendResponseHeaders(answer.get(), -1);
+                }
+            }
+        });
         server.start();
-        FixedAddressService service =
-                service(first, "db=" + server.getAddress().getPort() + " --health /healthz");
+        FixedAddressService service = service(first, "db=" + server.getAddress().getPort() + " --health /healthz");
         try {
             for (int failure : List.of(503, 302, NO_ANSWER)) {
                 answer.set(204);
@@ -180,9 +169,7 @@ class FixedAddressServiceTest {
 
         assertThat(service.drain()).isTrue();
         service.update(ACCEPTED);
-        assertThat(first.externalInstances().all())
-                .map(Instance::status)
-                .containsExactly(InstanceStatus.DRAINING);
+        assertThat(first.externalInstances().all()).map(Instance::status).containsExactly(InstanceStatus.DRAINING);
 
         service.deregister();
         service.update(ACCEPTED);

@@ -3,12 +3,9 @@ package io.gossipdiscovery.cli.internal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
-
-import org.junit.jupiter.api.Test;
-
-import picocli.CommandLine;
-
 import java.util.List;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 class NodeOptionsTest {
     private record Seeds(List<String> seeds) implements SharedOptions {
@@ -33,13 +30,12 @@ class NodeOptionsTest {
 
     @Test
     void beyondLoopbackANameOfSeedsGetsTheOwnPort() {
-        NodeConfig config =
-                config(
-                        List.of("dns:shop", "10.0.0.8"),
-                        "--bind=0.0.0.0",
-                        "--bind-port=7000",
-                        "--advertise=10.0.0.7",
-                        "--zone=a");
+        NodeConfig config = config(
+                List.of("dns:shop", "10.0.0.8"),
+                "--bind=0.0.0.0",
+                "--bind-port=7000",
+                "--advertise=10.0.0.7",
+                "--zone=a");
 
         assertThat(config.seeds()).containsExactly("shop:7000", "10.0.0.8");
         assertThat(config.bind().advertisedAddress()).isEqualTo("10.0.0.7");

@@ -5,30 +5,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.sites.internal.link.SiteSettings;
 import io.gossipdiscovery.sites.internal.link.SiteSettings.LinkSettings;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
-import picocli.CommandLine;
-
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 class SiteOptionsTest {
     private static Optional<SiteSettings> config(String options) {
-        return CommandLine.populateCommand(new SiteOptions(), options.split(" ")).config();
+        return CommandLine.populateCommand(new SiteOptions(), options.split(" "))
+                .config();
     }
 
     @Test
     void anOptionBelongsToTheLinkBeforeIt() {
-        SiteSettings config =
-                config(
-                                "--site eu --link us --url http://a,https://b/x --link-key-file one --export a,b --export c"
-                                        + " --import d --link ap --failover e --link-key-file two --url http://c --export a"
-                                        + " --site-listen 7950 --site-address https://{service}.eu.test")
-                        .orElseThrow();
+        SiteSettings config = config(
+                        "--site eu --link us --url http://a,https://b/x --link-key-file one --export a,b --export c"
+                                + " --import d --link ap --failover e --link-key-file two --url http://c --export a"
+                                + " --site-listen 7950 --site-address https://{service}.eu.test")
+                .orElseThrow();
 
         assertThat(config.address()).contains("https://{service}.eu.test");
         assertThat(config.links()).map(LinkSettings::site).containsExactly("us", "ap");

@@ -10,13 +10,11 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.sites.internal.link.ClusterNode;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether this node knows enough of its cluster to send the list of instances to other
@@ -85,7 +83,8 @@ final class ExportReadiness {
     }
 
     private boolean knowsMembers() {
-        List<Member> live = node.members().stream().filter(it -> it.status().isLive()).toList();
+        List<Member> live =
+                node.members().stream().filter(it -> it.status().isLive()).toList();
         return live.stream().allMatch(Member::isVisible)
                 && !isOnIsland()
                 && (live.size() > 1 || node.joinStatus().isWholeCluster() || isSiteOfOneNode());
@@ -104,7 +103,8 @@ final class ExportReadiness {
                 && !exported.isEmpty()
                 && (node.joinStatus().lacksSeed()
                         || node.members().stream()
-                                .noneMatch(it -> it.status().isLive() && it.links().isEmpty()))
+                                .noneMatch(
+                                        it -> it.status().isLive() && it.links().isEmpty()))
                 && exported.stream()
                         .flatMap(it -> node.catalog().all(it).stream())
                         .noneMatch(CatalogEntry::isRegistered);
@@ -117,9 +117,7 @@ final class ExportReadiness {
      */
     private boolean isSiteOfOneNode() {
         return node.self().address().isLoopback()
-                && Stream.concat(
-                                node.members().get(0).instances().stream(),
-                                node.externalInstances().all().stream())
+                && Stream.concat(node.members().get(0).instances().stream(), node.externalInstances().all().stream())
                         .anyMatch(it -> it.site().isEmpty());
     }
 
@@ -131,16 +129,15 @@ final class ExportReadiness {
     boolean isInMinority(ExportedServices.Export export) {
         if (node.members() != counted) {
             counted = node.members();
-            unseen =
-                    counted.stream()
-                            .filter(it -> it.isSilent() || it.isUnresponsive())
-                            .flatMap(ExportReadiness::runningBeside)
-                            .filter(it -> it.status() == InstanceStatus.UP)
-                            .collect(
-                                    Collectors.groupingBy(
-                                            it -> it.key().service(), Collectors.counting()));
+            unseen = counted.stream()
+                    .filter(it -> it.isSilent() || it.isUnresponsive())
+                    .flatMap(ExportReadiness::runningBeside)
+                    .filter(it -> it.status() == InstanceStatus.UP)
+                    .collect(Collectors.groupingBy(it -> it.key().service(), Collectors.counting()));
         }
-        return export.services().stream().mapToLong(it -> unseen.getOrDefault(it, 0L)).sum()
+        return export.services().stream()
+                        .mapToLong(it -> unseen.getOrDefault(it, 0L))
+                        .sum()
                 > export.callable();
     }
 

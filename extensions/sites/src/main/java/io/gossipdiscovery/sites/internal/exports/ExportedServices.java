@@ -14,15 +14,13 @@ import io.gossipdiscovery.sites.internal.link.InstanceBatches;
 import io.gossipdiscovery.sites.internal.link.SharedMetadata;
 import io.gossipdiscovery.sites.internal.link.SiteSettings;
 import io.gossipdiscovery.sites.internal.link.SiteSettings.LinkSettings;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Selects and encodes the instances that are exported to other sites. A service is encoded once per
@@ -60,11 +58,7 @@ final class ExportedServices {
 
     private record Service(Selection selection, List<InstanceBatches.Entry> entries, int bytes) {}
 
-    private record Cached(
-            Catalog catalog,
-            List<Selection> selections,
-            InstanceBatches groups,
-            List<String> tooLarge) {}
+    private record Cached(Catalog catalog, List<Selection> selections, InstanceBatches groups, List<String> tooLarge) {}
 
     ExportedServices(SiteSettings settings, int weight) {
         this.weight = weight;
@@ -80,23 +74,20 @@ final class ExportedServices {
         List<String> allowed = new ArrayList<>();
         List<String> notExported = new ArrayList<>();
         for (String name : wanted.stream().distinct().toList()) {
-            (link.exports().contains(name) && !hasSite(name, catalog) ? allowed : notExported)
-                    .add(name);
+            (link.exports().contains(name) && !hasSite(name, catalog) ? allowed : notExported).add(name);
         }
         Cached cached = cache.get(allowed);
         if (cached == null || cached.catalog != catalog) {
             List<Selection> selections =
                     allowed.stream().map(it -> router.select(catalog, it)).toList();
-            cached =
-                    cached != null && cached.selections.equals(selections)
-                            ? new Cached(catalog, selections, cached.groups, cached.tooLarge)
-                            : build(catalog, allowed, selections);
+            cached = cached != null && cached.selections.equals(selections)
+                    ? new Cached(catalog, selections, cached.groups, cached.tooLarge)
+                    : build(catalog, allowed, selections);
             cache.put(allowed, cached);
         }
-        int callable =
-                cached.selections.stream()
-                        .mapToInt(it -> it.isLastResort() ? 0 : it.entries().size())
-                        .sum();
+        int callable = cached.selections.stream()
+                .mapToInt(it -> it.isLastResort() ? 0 : it.entries().size())
+                .sum();
         return new Export(cached.groups, notExported, cached.tooLarge, allowed, callable);
     }
 
@@ -108,7 +99,8 @@ final class ExportedServices {
     private static boolean hasSite(String service, Catalog catalog) {
         return ServiceName.parse(service)
                 .site()
-                .filter(site -> catalog.sites().stream().anyMatch(it -> it.name().equals(site)))
+                .filter(site ->
+                        catalog.sites().stream().anyMatch(it -> it.name().equals(site)))
                 .isPresent();
     }
 
@@ -148,15 +140,15 @@ final class ExportedServices {
     }
 
     private Service encode(Selection selection) {
-        InstanceStatus status =
-                selection.isLastResort() ? InstanceStatus.DRAINING : InstanceStatus.UP;
-        List<InstanceBatches.Entry> entries =
-                instances(selection.entries())
-                        .sorted(Comparator.comparing(Instance::id))
-                        .map(it -> new InstanceBatches.Entry(withWeight(it).withStatus(status)))
-                        .toList();
+        InstanceStatus status = selection.isLastResort() ? InstanceStatus.DRAINING : InstanceStatus.UP;
+        List<InstanceBatches.Entry> entries = instances(selection.entries())
+                .sorted(Comparator.comparing(Instance::id))
+                .map(it -> new InstanceBatches.Entry(withWeight(it).withStatus(status)))
+                .toList();
         return new Service(
-                selection, entries, entries.stream().mapToInt(InstanceBatches.Entry::size).sum());
+                selection,
+                entries,
+                entries.stream().mapToInt(InstanceBatches.Entry::size).sum());
     }
 
     /**

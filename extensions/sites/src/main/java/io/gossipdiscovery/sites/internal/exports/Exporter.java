@@ -15,7 +15,6 @@ import io.gossipdiscovery.sites.internal.link.LinkKeys;
 import io.gossipdiscovery.sites.internal.link.PollFailure;
 import io.gossipdiscovery.sites.internal.link.PollRequest;
 import io.gossipdiscovery.sites.internal.link.PollResponse;
-
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -71,8 +70,7 @@ public final class Exporter implements RequestHandler {
     }
 
     /** A poll that has no answer yet. */
-    private record Open(
-            Peer peer, PollRequest poll, long sinceNanos, CompletableFuture<Response> answer) {
+    private record Open(Peer peer, PollRequest poll, long sinceNanos, CompletableFuture<Response> answer) {
         @Override
         public boolean equals(Object other) {
             return this == other;
@@ -88,12 +86,11 @@ public final class Exporter implements RequestHandler {
         this.context = context;
         peers = keys.stream().map(Peer::new).toList();
         exports = new ExportedServices(context.config(), context.weight().percent());
-        readiness =
-                new ExportReadiness(
-                        context.node(),
-                        context.config().links().stream()
-                                .flatMap(it -> it.exports().stream())
-                                .toList());
+        readiness = new ExportReadiness(
+                context.node(),
+                context.config().links().stream()
+                        .flatMap(it -> it.exports().stream())
+                        .toList());
     }
 
     /**
@@ -128,8 +125,7 @@ public final class Exporter implements RequestHandler {
         }
         Open open = open(request.body());
         String site = open.peer.keys.link().site();
-        if (context.config().tls().isPresent()
-                && !TlsFiles.peerHasName(request.connection(), site)) {
+        if (context.config().tls().isPresent() && !TlsFiles.peerHasName(request.connection(), site)) {
             context.counters().add(Count.REQUESTS_DENIED);
             throw PollFailure.OTHER_CERTIFICATE.refusal();
         }
@@ -166,11 +162,7 @@ public final class Exporter implements RequestHandler {
                 if (cipher.knowsSecretOf(message)) {
                     try {
                         PollRequest poll = PollRequest.read(cipher.decrypt(message));
-                        return new Open(
-                                peer,
-                                poll,
-                                context.scheduler().nanoTime(),
-                                new CompletableFuture<>());
+                        return new Open(peer, poll, context.scheduler().nanoTime(), new CompletableFuture<>());
                     } catch (PollFailure.Found e) {
                         // This link could not decrypt or read the request, but another link may be
                         // able to. Two links can have the same key while key files are being
@@ -225,13 +217,11 @@ public final class Exporter implements RequestHandler {
             answer(waiting.iterator().next(), true);
         }
         waiting.add(open);
-        Subscription timer =
-                context.scheduler().schedule(PollRequest.WAIT.toMillis(), () -> answer(open, true));
-        open.answer.whenComplete(
-                (response, error) -> {
-                    waiting.remove(open);
-                    timer.close();
-                });
+        Subscription timer = context.scheduler().schedule(PollRequest.WAIT.toMillis(), () -> answer(open, true));
+        open.answer.whenComplete((response, error) -> {
+            waiting.remove(open);
+            timer.close();
+        });
     }
 
     private ExportedServices.Export export(Open open) {
@@ -252,17 +242,16 @@ public final class Exporter implements RequestHandler {
                 throw PollFailure.NOT_READY.refusal();
             }
             if (isDue || !export.groups().hash().equals(open.poll.hash())) {
-                PollResponse answer =
-                        new PollResponse(
-                                open.poll.session(),
-                                open.poll.number(),
-                                (int) TimeUnit.NANOSECONDS.toMillis(now - open.sinceNanos),
-                                readiness.isNew(now),
-                                readiness.isInMinority(export),
-                                export.notExported(),
-                                export.tooLarge(),
-                                export.groups().hash(),
-                                export.groups().missingIn(open.poll));
+                PollResponse answer = new PollResponse(
+                        open.poll.session(),
+                        open.poll.number(),
+                        (int) TimeUnit.NANOSECONDS.toMillis(now - open.sinceNanos),
+                        readiness.isNew(now),
+                        readiness.isInMinority(export),
+                        export.notExported(),
+                        export.tooLarge(),
+                        export.groups().hash(),
+                        export.groups().missingIn(open.poll));
                 byte[] body = open.peer.keys.ciphers().ownAnswers().encrypt(answer.write());
                 context.counters().add(Count.REQUESTS_ANSWERED);
                 open.answer.complete(Response.ok("application/octet-stream", body));

@@ -5,7 +5,6 @@ import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -29,8 +28,7 @@ final class ImportQuota {
     private static final double SHARE = 0.8;
 
     /** The encoded size up to which an instance takes one slot. A larger one takes more. */
-    private static final double ORDINARY_BYTES =
-            (double) Limits.FULL_EXTERNAL_BYTES / Limits.EXTERNAL_INSTANCES;
+    private static final double ORDINARY_BYTES = (double) Limits.FULL_EXTERNAL_BYTES / Limits.EXTERNAL_INSTANCES;
 
     /** The number of metadata entries up to which an instance takes one slot. */
     private static final double ORDINARY_ENTRIES = 20;
@@ -49,10 +47,8 @@ final class ImportQuota {
     }
 
     private static double slotsOf(Instance instance) {
-        int bytes =
-                RecordCodec.size(new ExternalInstance(instance, ExternalState.ELSEWHERE, 1, false));
-        double slots =
-                Math.max(bytes / ORDINARY_BYTES, instance.metadata().size() / ORDINARY_ENTRIES);
+        int bytes = RecordCodec.size(new ExternalInstance(instance, ExternalState.ELSEWHERE, 1, false));
+        double slots = Math.max(bytes / ORDINARY_BYTES, instance.metadata().size() / ORDINARY_ENTRIES);
         // Multiples of 1/64 can be added and subtracted without rounding errors.
         return Math.max(1, Math.ceil(slots * 64) / 64);
     }
@@ -73,11 +69,7 @@ final class ImportQuota {
      * @param before the keys of the instances that were chosen last time
      * @param external all instances that this node registers for other processes
      */
-    Share divide(
-            String site,
-            Map<String, List<Instance>> services,
-            Set<Instance.Key> before,
-            List<Instance> external) {
+    Share divide(String site, Map<String, List<Instance>> services, Set<Instance.Key> before, List<Instance> external) {
         double own = Objects.requireNonNullElse(used.remove(site), 0.0);
         double others =
                 sizeOf(external.stream().filter(it -> it.site().isEmpty()).toList())
@@ -86,10 +78,7 @@ final class ImportQuota {
         Map<String, List<Instance>> waiting = fitAlone(services, shareBeside(0));
         Map<Instance.Key, Instance> imports = new LinkedHashMap<>();
         Map<String, Long> places =
-                before.stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        Instance.Key::service, Collectors.counting()));
+                before.stream().collect(Collectors.groupingBy(Instance.Key::service, Collectors.counting()));
         for (Map.Entry<String, List<Instance>> it : waiting.entrySet()) {
             List<Instance> all = it.getValue();
             all.sort(Comparator.comparing(instance -> !before.contains(instance.key())));
@@ -109,15 +98,13 @@ final class ImportQuota {
      * Returns the services that would fit into the quota if no other site used any of it. The
      * largest services are omitted first.
      */
-    private static Map<String, List<Instance>> fitAlone(
-            Map<String, List<Instance>> services, double room) {
+    private static Map<String, List<Instance>> fitAlone(Map<String, List<Instance>> services, double room) {
         Map<String, List<Instance>> fitting = new LinkedHashMap<>();
         services.forEach((name, instances) -> fitting.put(name, new ArrayList<>(instances)));
-        List<Map.Entry<String, Double>> bySize =
-                services.entrySet().stream()
-                        .map(it -> Map.entry(it.getKey(), sizeOf(it.getValue())))
-                        .sorted(Map.Entry.comparingByValue())
-                        .toList();
+        List<Map.Entry<String, Double>> bySize = services.entrySet().stream()
+                .map(it -> Map.entry(it.getKey(), sizeOf(it.getValue())))
+                .sorted(Map.Entry.comparingByValue())
+                .toList();
         double total = 0;
         for (Map.Entry<String, Double> service : bySize) {
             total += service.getValue();
@@ -132,8 +119,7 @@ final class ImportQuota {
      * Adds the instances to the imports if all of them fit, and otherwise none. Returns the
      * remaining quota.
      */
-    private static double take(
-            List<Instance> all, double room, Map<Instance.Key, Instance> imports) {
+    private static double take(List<Instance> all, double room, Map<Instance.Key, Instance> imports) {
         double size = sizeOf(all);
         if (size > room) {
             return room;

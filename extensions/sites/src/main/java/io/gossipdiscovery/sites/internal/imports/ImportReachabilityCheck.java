@@ -4,7 +4,6 @@ import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.sites.internal.link.LinkNetwork;
-
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -59,14 +58,11 @@ final class ImportReachabilityCheck {
     }
 
     void update(Collection<Instance> imports, long nowNanos) {
-        Map<String, List<Instance>> byService =
-                imports.stream()
-                        .filter(Instance::canBeProbed)
-                        .collect(Collectors.groupingBy(it -> it.key().service()));
+        Map<String, List<Instance>> byService = imports.stream()
+                .filter(Instance::canBeProbed)
+                .collect(Collectors.groupingBy(it -> it.key().service()));
         services.keySet().retainAll(byService.keySet());
-        byService.forEach(
-                (name, all) ->
-                        services.computeIfAbsent(name, any -> new Service(nowNanos)).imports = all);
+        byService.forEach((name, all) -> services.computeIfAbsent(name, any -> new Service(nowNanos)).imports = all);
     }
 
     /**
@@ -77,9 +73,7 @@ final class ImportReachabilityCheck {
         if (!isProbing && nowNanos - pausedUntilNanos >= 0) {
             services.values().stream()
                     .filter(it -> nowNanos - it.dueNanos >= 0)
-                    .min(
-                            Comparator.comparing(Service::isSettled)
-                                    .thenComparingLong(it -> it.dueNanos - nowNanos))
+                    .min(Comparator.comparing(Service::isSettled).thenComparingLong(it -> it.dueNanos - nowNanos))
                     .ifPresent(it -> probe(it, nowNanos));
         }
     }
@@ -87,21 +81,16 @@ final class ImportReachabilityCheck {
     private void probe(Service service, long nowNanos) {
         service.dueNanos = nowNanos + INTERVAL_NANOS;
         service.position = (service.position + 1) % service.imports.size();
-        network.probe(
-                service.imports.get(service.position),
-                result -> {
-                    isProbing = false;
-                    int before = service.failures;
-                    if (result != Result.LOCAL_ERROR) {
-                        service.failures =
-                                result == Result.ACCEPTED
-                                        ? 0
-                                        : Math.min(before + 1, TcpProbe.MAX_SILENT);
-                    }
-                    if (service.failures == before) {
-                        pausedUntilNanos = nowNanos + PAUSE_NANOS;
-                    }
-                });
+        network.probe(service.imports.get(service.position), result -> {
+            isProbing = false;
+            int before = service.failures;
+            if (result != Result.LOCAL_ERROR) {
+                service.failures = result == Result.ACCEPTED ? 0 : Math.min(before + 1, TcpProbe.MAX_SILENT);
+            }
+            if (service.failures == before) {
+                pausedUntilNanos = nowNanos + PAUSE_NANOS;
+            }
+        });
         isProbing = true;
     }
 

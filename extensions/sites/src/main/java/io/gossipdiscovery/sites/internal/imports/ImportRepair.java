@@ -8,7 +8,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.SiteLink;
-
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -57,8 +56,7 @@ final class ImportRepair {
     List<Instance.Key> due(Map<Instance.Key, Instance> imports, View view, long nowNanos) {
         Map<Instance.Key, Long> earlier = wrongSinceNanos;
         wrongSinceNanos = new HashMap<>();
-        wrong(imports, view)
-                .forEach(it -> wrongSinceNanos.put(it, earlier.getOrDefault(it, nowNanos)));
+        wrong(imports, view).forEach(it -> wrongSinceNanos.put(it, earlier.getOrDefault(it, nowNanos)));
         return wrongSinceNanos.entrySet().stream()
                 .filter(it -> nowNanos - it.getValue() >= DELAY.toNanos())
                 .map(Map.Entry::getKey)
@@ -86,10 +84,9 @@ final class ImportRepair {
                 for (String service : it.services()) {
                     for (CatalogEntry entry : view.catalog.all(service)) {
                         Instance listed = entry.instance();
-                        boolean isRight =
-                                listed.equals(imports.get(listed.key()))
-                                        ? view.isRegisteredHere.test(listed.key())
-                                        : confirmed.contains(listed);
+                        boolean isRight = listed.equals(imports.get(listed.key()))
+                                ? view.isRegisteredHere.test(listed.key())
+                                : confirmed.contains(listed);
                         if (isRight) {
                             wrong.remove(listed.key());
                         } else {

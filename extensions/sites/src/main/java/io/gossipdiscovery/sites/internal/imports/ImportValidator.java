@@ -9,7 +9,6 @@ import io.gossipdiscovery.sites.internal.link.InstanceBatch;
 import io.gossipdiscovery.sites.internal.link.InstanceBatches;
 import io.gossipdiscovery.sites.internal.link.SharedMetadata;
 import io.gossipdiscovery.sites.internal.link.SiteSettings.LinkSettings;
-
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -37,8 +36,7 @@ final class ImportValidator {
      */
     record Result(Map<String, List<Instance>> services, List<String> problems) {}
 
-    private record Import(
-            String service, Instance instance, List<String> addresses, boolean isForbidden) {}
+    private record Import(String service, Instance instance, List<String> addresses, boolean isForbidden) {}
 
     private record Checked(List<Import> imports, boolean hasInvalid) {}
 
@@ -74,8 +72,7 @@ final class ImportValidator {
                 } else if (it.addresses.stream().anyMatch(localAddresses::contains)) {
                     taken.add(it.service);
                 } else {
-                    byId.computeIfAbsent(it.service, any -> new TreeMap<>())
-                            .put(it.instance.id(), it.instance);
+                    byId.computeIfAbsent(it.service, any -> new TreeMap<>()).put(it.instance.id(), it.instance);
                 }
             }
         }
@@ -87,14 +84,12 @@ final class ImportValidator {
     private List<String> problems(Set<String> forbidden, Set<String> taken) {
         List<String> problems = new ArrayList<>();
         if (!taken.isEmpty()) {
-            problems.add(
-                    "%s has addresses that this site uses too (set --site-address there): %s"
-                            .formatted(link.site(), String.join(", ", taken)));
+            problems.add("%s has addresses that this site uses too (set --site-address there): %s"
+                    .formatted(link.site(), String.join(", ", taken)));
         }
         if (!forbidden.isEmpty()) {
-            problems.add(
-                    "%s has loopback, link-local or multicast addresses, which are left out: %s"
-                            .formatted(link.site(), String.join(", ", forbidden)));
+            problems.add("%s has loopback, link-local or multicast addresses, which are left out: %s"
+                    .formatted(link.site(), String.join(", ", forbidden)));
         }
         if (checked.values().stream().anyMatch(Checked::hasInvalid)) {
             problems.add(link.site() + " sends instances that are not valid or not wanted");
@@ -114,7 +109,8 @@ final class ImportValidator {
             }
         }
         return new Checked(
-                imports, content.invalid() > 0 || imports.size() < content.instances().size());
+                imports,
+                content.invalid() > 0 || imports.size() < content.instances().size());
     }
 
     /**
@@ -123,18 +119,14 @@ final class ImportValidator {
      * site has sent.
      */
     private Instance asImport(String service, Instance sent) {
-        Instance.Remote remote =
-                new Instance.Remote(
-                        link.site(),
-                        link.imports().contains(service),
-                        link.failover().contains(service),
-                        sent.remote().map(Instance.Remote::instancesBehind).orElse(0),
-                        sent.remote().map(Instance.Remote::weight).orElse(SiteLink.FULL_WEIGHT));
+        Instance.Remote remote = new Instance.Remote(
+                link.site(),
+                link.imports().contains(service),
+                link.failover().contains(service),
+                sent.remote().map(Instance.Remote::instancesBehind).orElse(0),
+                sent.remote().map(Instance.Remote::weight).orElse(SiteLink.FULL_WEIGHT));
         return sent.withRemote(remote)
-                .withStatus(
-                        sent.status() == InstanceStatus.UP
-                                ? InstanceStatus.UP
-                                : InstanceStatus.DRAINING)
+                .withStatus(sent.status() == InstanceStatus.UP ? InstanceStatus.UP : InstanceStatus.DRAINING)
                 .withMetadata(SharedMetadata.of(sent.metadata()));
     }
 }

@@ -10,13 +10,11 @@ import io.gossipdiscovery.sites.internal.link.LinkKeys;
 import io.gossipdiscovery.sites.internal.link.PollFailure;
 import io.gossipdiscovery.sites.internal.link.PollResponse;
 import io.gossipdiscovery.sites.internal.link.SiteSettings.LinkSettings;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * Polls one remote site for its instances, and tells the local cluster whether that site is
@@ -55,16 +53,15 @@ public final class Link {
         List<String> wanted = config.wanted();
         imports = new SiteImports(context, config, quota, addresses);
         poller = new SitePoller(context, keys, wanted, new Results());
-        report =
-                new SiteLink(
-                        context.config().name(),
-                        config.site(),
-                        position,
-                        wanted.isEmpty() ? State.EXPORT_ONLY : State.CONNECTING,
-                        context.scheduler().now(),
-                        Duration.ZERO,
-                        "",
-                        context.weight().percent());
+        report = new SiteLink(
+                context.config().name(),
+                config.site(),
+                position,
+                wanted.isEmpty() ? State.EXPORT_ONLY : State.CONNECTING,
+                context.scheduler().now(),
+                Duration.ZERO,
+                "",
+                context.weight().percent());
     }
 
     /**
@@ -90,24 +87,23 @@ public final class Link {
      * after this node has joined its own cluster.
      */
     public void tick(long nowNanos) {
-        guarded(
-                () -> {
-                    if (report.homeWeight() != context.weight().percent()) {
-                        report(report.state(), report.roundTrip(), report.problem());
-                    }
-                    if (state != null) {
-                        poller.tick(nowNanos);
-                        state.tick(nowNanos);
-                        publish(state);
-                        if (report.state() == State.LINKED) {
-                            imports.checkReachability(nowNanos);
-                        }
-                    } else if (report.state() == State.CONNECTING
-                            && !context.node().joinStatus().isJoining()) {
-                        state = new LinkState(report.home(), config.site(), nowNanos);
-                        poller.tick(nowNanos);
-                    }
-                });
+        guarded(() -> {
+            if (report.homeWeight() != context.weight().percent()) {
+                report(report.state(), report.roundTrip(), report.problem());
+            }
+            if (state != null) {
+                poller.tick(nowNanos);
+                state.tick(nowNanos);
+                publish(state);
+                if (report.state() == State.LINKED) {
+                    imports.checkReachability(nowNanos);
+                }
+            } else if (report.state() == State.CONNECTING
+                    && !context.node().joinStatus().isJoining()) {
+                state = new LinkState(report.home(), config.site(), nowNanos);
+                poller.tick(nowNanos);
+            }
+        });
     }
 
     /** Stops polling. The instances that were already imported stay in the catalog. */
@@ -125,21 +121,13 @@ public final class Link {
             LinkState current = state;
             changes = MAX_PAUSED_CHANGES;
             if (current != null) {
-                guarded(
-                        () -> {
-                            boolean isFirst = current.state() != State.LINKED;
-                            changes =
-                                    imports.apply(
-                                            answer,
-                                            groups,
-                                            isFirst,
-                                            context.scheduler().nanoTime());
-                            current.answered(
-                                    context.scheduler().nanoTime(),
-                                    roundTrip,
-                                    imports.problem(answer));
-                            publish(current);
-                        });
+                guarded(() -> {
+                    boolean isFirst = current.state() != State.LINKED;
+                    changes = imports.apply(
+                            answer, groups, isFirst, context.scheduler().nanoTime());
+                    current.answered(context.scheduler().nanoTime(), roundTrip, imports.problem(answer));
+                    publish(current);
+                });
             }
             return PAUSE_PER_CHANGE.multipliedBy(Math.min(changes, MAX_PAUSED_CHANGES));
         }
@@ -178,16 +166,15 @@ public final class Link {
     private void report(State next, Duration roundTrip, String problem) {
         SiteLink old = report;
         Instant since = next == old.state() ? old.since() : context.scheduler().now();
-        report =
-                new SiteLink(
-                        old.home(),
-                        old.site(),
-                        order(next),
-                        next,
-                        since,
-                        roundTrip,
-                        problem,
-                        context.weight().percent());
+        report = new SiteLink(
+                old.home(),
+                old.site(),
+                order(next),
+                next,
+                since,
+                roundTrip,
+                problem,
+                context.weight().percent());
         if (next != old.state() || !report.problem().equals(old.problem())) {
             log(next, problem);
         }
@@ -212,13 +199,12 @@ public final class Link {
     }
 
     private void log(State next, String problem) {
-        String effect =
-                switch (next) {
-                    case LINKED -> "works";
-                    case DISCONNECTED -> "is disconnected, and this node keeps its imports";
+        String effect = switch (next) {
+            case LINKED -> "works";
+            case DISCONNECTED -> "is disconnected, and this node keeps its imports";
 
-                    default -> "does not work yet, and this node tries again";
-                };
+            default -> "does not work yet, and this node tries again";
+        };
         if (problem.isEmpty()) {
             log.info("The link to {} {}", config.site(), effect);
         } else if (state == null) {

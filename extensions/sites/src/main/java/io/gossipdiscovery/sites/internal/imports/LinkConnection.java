@@ -33,23 +33,19 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.ByteArrayOutputStream;
 import java.net.ConnectException;
 import java.net.URI;
 import java.time.Duration;
-
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP connection to a link node of another site, with one request at a time. It follows no
  * redirects and uses no proxy. Used on the event loop.
  */
-final class LinkConnection extends SimpleChannelInboundHandler<HttpObject>
-        implements LinkNetwork.Connection {
+final class LinkConnection extends SimpleChannelInboundHandler<HttpObject> implements LinkNetwork.Connection {
     /** The number of response bytes that must arrive for a request to count as making progress. */
     private static final int PROGRESS_BYTES = 8 * 1024;
 
@@ -104,24 +100,20 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject>
     }
 
     private void connect() {
-        ChannelFuture connecting =
-                new Bootstrap()
-                        .group(loop)
-                        .channel(NioSocketChannel.class)
-                        .option(ChannelOption.TCP_NODELAY, true)
-                        .handler(
-                                new ChannelInitializer<>() {
-                                    @Override
-                                    protected void initChannel(Channel created) {
-                                        if (target.isSecure() && tls != null) {
-                                            created.pipeline().addLast(tlsHandler(tls, created));
-                                        }
-                                        created.pipeline()
-                                                .addLast(
-                                                        new HttpClientCodec(), LinkConnection.this);
-                                    }
-                                })
-                        .connect(target.address());
+        ChannelFuture connecting = new Bootstrap()
+                .group(loop)
+                .channel(NioSocketChannel.class)
+                .option(ChannelOption.TCP_NODELAY, true)
+                .handler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel created) {
+                        if (target.isSecure() && tls != null) {
+                            created.pipeline().addLast(tlsHandler(tls, created));
+                        }
+                        created.pipeline().addLast(new HttpClientCodec(), LinkConnection.this);
+                    }
+                })
+                .connect(target.address());
         // If the process is out of file descriptors, Netty returns an unregistered channel, which
         // cannot be used or closed.
         channel = connecting.channel().isRegistered() ? connecting.channel() : null;
@@ -133,9 +125,8 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject>
     }
 
     private SslHandler tlsHandler(SslContext tls, Channel created) {
-        SslHandler handler =
-                tls.newHandler(
-                        created.alloc(), Target.hostOf(target.url()), target.address().getPort());
+        SslHandler handler = tls.newHandler(
+                created.alloc(), Target.hostOf(target.url()), target.address().getPort());
         SSLParameters parameters = handler.engine().getSSLParameters();
         // Set host name verification explicitly, because the default differs between Netty 4.1 and
         // 4.2.
@@ -148,10 +139,7 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject>
         if (result.cause() instanceof ConnectTimeoutException) {
             fail(PollFailure.TIMEOUT);
         } else if (!result.isSuccess()) {
-            fail(
-                    result.cause() instanceof ConnectException
-                            ? PollFailure.REFUSED
-                            : PollFailure.UNREACHABLE);
+            fail(result.cause() instanceof ConnectException ? PollFailure.REFUSED : PollFailure.UNREACHABLE);
         } else if (!target.isSecure()) {
             write();
         }
@@ -160,17 +148,12 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject>
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof SslHandshakeCompletionEvent handshake) {
-            if (handshake.isSuccess()
-                    && site != null
-                    && !TlsFiles.peerHasName(context.channel(), site)) {
+            if (handshake.isSuccess() && site != null && !TlsFiles.peerHasName(context.channel(), site)) {
                 fail(PollFailure.WRONG_SERVER);
             } else if (handshake.isSuccess()) {
                 write();
             } else {
-                fail(
-                        handshake.cause() instanceof SSLException
-                                ? PollFailure.TLS
-                                : PollFailure.CLOSED);
+                fail(handshake.cause() instanceof SSLException ? PollFailure.TLS : PollFailure.CLOSED);
             }
         }
     }
@@ -180,12 +163,11 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject>
             return;
         }
         URI url = URI.create(target.url().toASCIIString());
-        FullHttpRequest post =
-                new DefaultFullHttpRequest(
-                        HttpVersion.HTTP_1_1,
-                        HttpMethod.POST,
-                        url.getRawPath().isEmpty() ? "/" : url.getRawPath(),
-                        Unpooled.wrappedBuffer(request));
+        FullHttpRequest post = new DefaultFullHttpRequest(
+                HttpVersion.HTTP_1_1,
+                HttpMethod.POST,
+                url.getRawPath().isEmpty() ? "/" : url.getRawPath(),
+                Unpooled.wrappedBuffer(request));
         post.headers()
                 .set("Host", url.getRawAuthority())
                 .set("Content-Type", "application/octet-stream")
@@ -216,8 +198,7 @@ final class LinkConnection extends SimpleChannelInboundHandler<HttpObject>
             return;
         }
         if (part.decoderResult().isFailure()) {
-            boolean isCut =
-                    part.decoderResult().cause() instanceof PrematureChannelClosureException;
+            boolean isCut = part.decoderResult().cause() instanceof PrematureChannelClosureException;
             fail(isCut ? PollFailure.CLOSED : PollFailure.NO_LINK_PORT);
             return;
         }

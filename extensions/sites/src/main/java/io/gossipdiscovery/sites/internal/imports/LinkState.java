@@ -2,7 +2,6 @@ package io.gossipdiscovery.sites.internal.imports;
 
 import io.gossipdiscovery.model.SiteLink.State;
 import io.gossipdiscovery.sites.internal.link.PollFailure;
-
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
@@ -111,10 +110,9 @@ final class LinkState {
         if (!current.equals(problem) && age >= problemGapNanos) {
             problem = current;
             problemNanos = nowNanos;
-            problemGapNanos =
-                    age > 2 * problemGapNanos + MAX_GAP_NANOS
-                            ? MIN_GAP_NANOS
-                            : Math.min(MAX_GAP_NANOS, Math.max(MIN_GAP_NANOS, 2 * problemGapNanos));
+            problemGapNanos = age > 2 * problemGapNanos + MAX_GAP_NANOS
+                    ? MIN_GAP_NANOS
+                    : Math.min(MAX_GAP_NANOS, Math.max(MIN_GAP_NANOS, 2 * problemGapNanos));
         }
     }
 

@@ -6,7 +6,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.sites.internal.link.ClusterNode;
 import io.netty.util.NetUtil;
-
 import java.net.InetAddress;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -54,8 +53,8 @@ final class LocalAddresses {
     private Set<String> of(Member member) {
         Set<String> addresses = new HashSet<>();
         if (member.status().isLive()) {
-            addresses.add(
-                    normal(member.id().address().host()) + " " + member.id().address().port());
+            addresses.add(normal(member.id().address().host()) + " "
+                    + member.id().address().port());
             member.instances().forEach(it -> addresses.addAll(of(it)));
             member.externalInstances().stream()
                     .filter(it -> !it.isDeregistered())

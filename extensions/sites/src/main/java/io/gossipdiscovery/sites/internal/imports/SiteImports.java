@@ -12,9 +12,6 @@ import io.gossipdiscovery.sites.internal.link.LinkContext;
 import io.gossipdiscovery.sites.internal.link.LinkCounters.Count;
 import io.gossipdiscovery.sites.internal.link.PollResponse;
 import io.gossipdiscovery.sites.internal.link.SiteSettings.LinkSettings;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Registers the instances received from one remote site with the local cluster, and keeps them up
@@ -57,11 +55,7 @@ final class SiteImports {
     private @Nullable Catalog catalog;
     private List<Member> members = List.of();
 
-    SiteImports(
-            LinkContext context,
-            LinkSettings link,
-            ImportQuota quota,
-            LocalAddresses localAddresses) {
+    SiteImports(LinkContext context, LinkSettings link, ImportQuota quota, LocalAddresses localAddresses) {
         this.context = context;
         this.quota = quota;
         this.localAddresses = localAddresses;
@@ -69,8 +63,8 @@ final class SiteImports {
         site = link.site();
         wanted = link.wanted();
         failover = link.failover();
-        reachability =
-                new ImportReachabilityCheck(context.network(), context.scheduler().nanoTime());
+        reachability = new ImportReachabilityCheck(
+                context.network(), context.scheduler().nanoTime());
         validator = new ImportValidator(link, node.self().address());
         repair = new ImportRepair(site);
     }
@@ -92,10 +86,7 @@ final class SiteImports {
             addresses = local;
             reachability.update(imports.values(), nowNanos);
         }
-        if (isChanged
-                || repair.hasDifferences()
-                || catalog != node.catalog()
-                || members != node.members()) {
+        if (isChanged || repair.hasDifferences() || catalog != node.catalog() || members != node.members()) {
             repair(answer.isNew(), nowNanos);
         }
         return changes;
@@ -103,15 +94,16 @@ final class SiteImports {
 
     private int update(ImportValidator.Result checked, boolean isFirst) {
         Map<Instance.Key, Instance> before = imports;
-        ImportQuota.Share share =
-                quota.divide(
-                        site, checked.services(), before.keySet(), node.externalInstances().all());
+        ImportQuota.Share share = quota.divide(
+                site,
+                checked.services(),
+                before.keySet(),
+                node.externalInstances().all());
         imports = share.imports();
         problems = checked.problems();
-        withoutInstance =
-                failover.stream()
-                        .filter(it -> checked.services().getOrDefault(it, List.of()).isEmpty())
-                        .toList();
+        withoutInstance = failover.stream()
+                .filter(it -> checked.services().getOrDefault(it, List.of()).isEmpty())
+                .toList();
         withoutRoom = new ArrayList<>(share.leftOut());
         Set<Instance.Key> sent = new HashSet<>();
         checked.services().values().forEach(all -> all.forEach(it -> sent.add(it.key())));
@@ -121,13 +113,13 @@ final class SiteImports {
         }
         List<Instance.Key> gone =
                 before.keySet().stream().filter(it -> !imports.containsKey(it)).toList();
-        List<Instance> changedImports =
-                imports.values().stream()
-                        .filter(it -> isFirst || !it.equals(before.get(it.key())))
-                        .toList();
+        List<Instance> changedImports = imports.values().stream()
+                .filter(it -> isFirst || !it.equals(before.get(it.key())))
+                .toList();
         // Register new instances before removing old ones, so that a service is never briefly
         // empty.
-        List<Instance> rest = changedImports.stream().filter(it -> !register(it)).toList();
+        List<Instance> rest =
+                changedImports.stream().filter(it -> !register(it)).toList();
         for (Instance.Key key : gone) {
             repair.changed(key);
             if (sent.contains(key)) {
@@ -146,9 +138,8 @@ final class SiteImports {
     private void repair(boolean mayLackInstances, long nowNanos) {
         catalog = node.catalog();
         members = node.members();
-        var view =
-                new ImportRepair.View(
-                        catalog, members, key -> node.externalInstances().get(key).isPresent());
+        var view = new ImportRepair.View(
+                catalog, members, key -> node.externalInstances().get(key).isPresent());
         for (Instance.Key key : repair.due(imports, view, nowNanos)) {
             Instance instance = imports.get(key);
             if (instance != null) {
@@ -213,10 +204,7 @@ final class SiteImports {
         if (all.isEmpty()) {
             add(all, site + " has no instance of ", withoutInstance);
         }
-        add(
-                all,
-                "the link node cannot connect to these services in " + site + ": ",
-                reachability.unreachable());
+        add(all, "the link node cannot connect to these services in " + site + ": ", reachability.unreachable());
         return String.join("; ", all);
     }
 
@@ -227,11 +215,9 @@ final class SiteImports {
      */
     private List<String> withOtherSettings() {
         return wanted.stream()
-                .filter(
-                        it ->
-                                node.catalog().all(ServiceName.inSite(it, site)).stream()
-                                        .limit(1)
-                                        .anyMatch(this::hasOtherSettings))
+                .filter(it -> node.catalog().all(ServiceName.inSite(it, site)).stream()
+                        .limit(1)
+                        .anyMatch(this::hasOtherSettings))
                 .toList();
     }
 
@@ -251,7 +237,9 @@ final class SiteImports {
      */
     private void add(List<String> all, String words, List<String> services) {
         if (services.stream().anyMatch(wanted::contains)) {
-            all.add(words + String.join(", ", wanted.stream().filter(services::contains).toList()));
+            all.add(words
+                    + String.join(
+                            ", ", wanted.stream().filter(services::contains).toList()));
         }
     }
 }

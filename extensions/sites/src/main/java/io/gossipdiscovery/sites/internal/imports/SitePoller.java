@@ -13,9 +13,6 @@ import io.gossipdiscovery.sites.internal.link.LinkNetwork.Target;
 import io.gossipdiscovery.sites.internal.link.PollFailure;
 import io.gossipdiscovery.sites.internal.link.PollRequest;
 import io.gossipdiscovery.sites.internal.link.PollResponse;
-
-import org.jspecify.annotations.Nullable;
-
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -26,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Long-polls one remote site for its instances. Used on the event loop.
@@ -167,14 +165,10 @@ final class SitePoller {
         if (timer != null) {
             timer.close();
         }
-        timer =
-                context.scheduler()
-                        .schedule(
-                                millis,
-                                () -> {
-                                    timer = null;
-                                    task.run();
-                                });
+        timer = context.scheduler().schedule(millis, () -> {
+            timer = null;
+            task.run();
+        });
     }
 
     private long nowMillis() {
@@ -248,20 +242,17 @@ final class SitePoller {
         }
         open.add(connection);
         last = connection.target();
-        PollRequest poll =
-                new PollRequest(
-                        context.config().name(),
-                        keys.link().site(),
-                        session,
-                        ++number,
-                        mayWait,
-                        services,
-                        groups.hash(),
-                        groups.shortHashes());
+        PollRequest poll = new PollRequest(
+                context.config().name(),
+                keys.link().site(),
+                session,
+                ++number,
+                mayWait,
+                services,
+                groups.hash(),
+                groups.shortHashes());
 
-        connection.send(
-                keys.ciphers().ownPolls().encrypt(poll.write()),
-                new Attempt(connection, poll, groups));
+        connection.send(keys.ciphers().ownPolls().encrypt(poll.write()), new Attempt(connection, poll, groups));
     }
 
     /**
@@ -375,7 +366,8 @@ final class SitePoller {
             long millis = Math.max(0, time.toMillis() - answer.waitedMillis());
             roundTripMillis = Math.min(millis, LATE_MILLIS);
             context.counters().add(Count.POLLS_ANSWERED);
-            long pause = listener.answered(answer, groups, Duration.ofMillis(millis)).toMillis();
+            long pause =
+                    listener.answered(answer, groups, Duration.ofMillis(millis)).toMillis();
             if (answer.isInMinority()) {
                 connection.close();
                 after(Math.max(pause, RETRY_MILLIS), SitePoller.this::pollNextAddress);

@@ -11,9 +11,6 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.util.concurrent.DefaultThreadFactory;
-
-import org.jspecify.annotations.Nullable;
-
 import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -22,8 +19,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /** Does the I/O of a link node with sockets and the JDK's resolver. */
 public final class SocketLinkNetwork implements LinkNetwork, AutoCloseable {
@@ -40,17 +37,15 @@ public final class SocketLinkNetwork implements LinkNetwork, AutoCloseable {
 
     private final @Nullable TlsFiles mutualTls;
     private final BackgroundResolver resolver =
-            new BackgroundResolver(
-                    "gossip-links-names", name -> List.of(InetAddress.getAllByName(name)));
+            new BackgroundResolver("gossip-links-names", name -> List.of(InetAddress.getAllByName(name)));
     private final ExecutorService probes = threads("gossip-links-probes");
 
     public SocketLinkNetwork(EventLoop loop, SiteSettings settings, @Nullable TlsFiles mutualTls) {
         this.mutualTls = mutualTls;
         this.loop = loop;
-        boolean needsTls =
-                settings.links().stream()
-                        .flatMap(it -> it.urls().stream())
-                        .anyMatch(url -> url.getScheme().equals("https"));
+        boolean needsTls = settings.links().stream()
+                .flatMap(it -> it.urls().stream())
+                .anyMatch(url -> url.getScheme().equals("https"));
         tls = needsTls ? tls() : null;
     }
 
@@ -63,15 +58,14 @@ public final class SocketLinkNetwork implements LinkNetwork, AutoCloseable {
     }
 
     private static ExecutorService threads(String name) {
-        ThreadPoolExecutor threads =
-                new ThreadPoolExecutor(
-                        THREADS,
-                        THREADS,
-                        5,
-                        TimeUnit.SECONDS,
-                        new LinkedBlockingQueue<>(),
-                        new DefaultThreadFactory(name, true),
-                        new ThreadPoolExecutor.DiscardPolicy());
+        ThreadPoolExecutor threads = new ThreadPoolExecutor(
+                THREADS,
+                THREADS,
+                5,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                new DefaultThreadFactory(name, true),
+                new ThreadPoolExecutor.DiscardPolicy());
         threads.allowCoreThreadTimeOut(true);
         return threads;
     }
@@ -83,20 +77,15 @@ public final class SocketLinkNetwork implements LinkNetwork, AutoCloseable {
 
     @Override
     public void probe(Instance instance, Consumer<TcpProbe.Result> listener) {
-        probes.execute(
-                () -> {
-                    TcpProbe.Result result =
-                            TcpProbe.of(
-                                    instance.host(),
-                                    instance.port(),
-                                    instance.secure(),
-                                    TcpProbe.USUAL_TIMEOUT);
-                    try {
-                        loop.execute(() -> listener.accept(result));
-                    } catch (RejectedExecutionException e) {
-                        // The link node has been closed, so the result is no longer needed.
-                    }
-                });
+        probes.execute(() -> {
+            TcpProbe.Result result =
+                    TcpProbe.of(instance.host(), instance.port(), instance.secure(), TcpProbe.USUAL_TIMEOUT);
+            try {
+                loop.execute(() -> listener.accept(result));
+            } catch (RejectedExecutionException e) {
+                // The link node has been closed, so the result is no longer needed.
+            }
+        });
     }
 
     @Override

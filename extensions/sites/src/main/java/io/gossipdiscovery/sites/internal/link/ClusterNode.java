@@ -7,7 +7,6 @@ import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-
 import java.util.List;
 
 /**

@@ -3,7 +3,6 @@ package io.gossipdiscovery.sites.internal.link;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.Instance;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -91,15 +90,13 @@ public final class Ingress {
         if (all.stream().allMatch(it -> it.metadata().containsKey(MetadataKeys.GRPC_PORT))) {
             metadata.put(MetadataKeys.GRPC_PORT, String.valueOf(port));
         }
-        if (all.stream()
-                .allMatch(it -> it.metadata().getOrDefault(SCHEME, "").matches("(?i)grpcs?"))) {
+        if (all.stream().allMatch(it -> it.metadata().getOrDefault(SCHEME, "").matches("(?i)grpcs?"))) {
             metadata.put(SCHEME, isSecure ? "grpcs" : "grpc");
         }
         boolean hasOneVersion = all.stream().allMatch(it -> it.version().equals(first.version()));
-        Instance ingress =
-                bare(first.service())
-                        .withVersion(hasOneVersion ? first.version() : "")
-                        .withRemote(new Instance.Remote(site, false, false, rounded(all.size())));
+        Instance ingress = bare(first.service())
+                .withVersion(hasOneVersion ? first.version() : "")
+                .withRemote(new Instance.Remote(site, false, false, rounded(all.size())));
         try {
             return ingress.withMetadata(metadata);
         } catch (IllegalArgumentException e) { // The metadata exceeds its size limit.

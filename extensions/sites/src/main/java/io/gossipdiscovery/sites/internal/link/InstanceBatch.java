@@ -2,7 +2,6 @@ package io.gossipdiscovery.sites.internal.link;
 
 import io.gossipdiscovery.internal.catalog.records.InstanceCodec;
 import io.gossipdiscovery.model.Instance;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,8 +32,7 @@ public final class InstanceBatch {
     /** Reads the instances. Never throws. */
     public Content content() {
         List<String> problems = new ArrayList<>();
-        List<Instance> instances =
-                InstanceCodec.decodeAll(bytes, InstanceBatches.MAX_INSTANCES, problems::add);
+        List<Instance> instances = InstanceCodec.decodeAll(bytes, InstanceBatches.MAX_INSTANCES, problems::add);
         return new Content(instances, problems.size());
     }
 

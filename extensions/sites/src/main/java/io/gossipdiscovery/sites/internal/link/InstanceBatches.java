@@ -3,7 +3,6 @@ package io.gossipdiscovery.sites.internal.link;
 import io.gossipdiscovery.internal.catalog.records.InstanceCodec;
 import io.gossipdiscovery.internal.common.Hashes;
 import io.gossipdiscovery.model.Instance;
-
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -34,8 +33,7 @@ public final class InstanceBatches {
      */
     public static final int MAX_INSTANCES = 2048;
 
-    public static final InstanceBatches EMPTY =
-            new InstanceBatches(Collections.nCopies(COUNT, InstanceBatch.EMPTY));
+    public static final InstanceBatches EMPTY = new InstanceBatches(Collections.nCopies(COUNT, InstanceBatch.EMPTY));
 
     private final List<InstanceBatch> groups;
     private final Hash hash;
@@ -85,7 +83,8 @@ public final class InstanceBatches {
      * site's instances must therefore pass the entries in the same order.
      */
     public static InstanceBatches of(List<Entry> entries) {
-        List<MessageFields> groups = Stream.generate(MessageFields::new).limit(COUNT).toList();
+        List<MessageFields> groups =
+                Stream.generate(MessageFields::new).limit(COUNT).toList();
         entries.forEach(it -> groups.get(it.group).bytes(it.bytes));
         return new InstanceBatches(
                 groups.stream().map(it -> new InstanceBatch(it.toBytes())).toList());

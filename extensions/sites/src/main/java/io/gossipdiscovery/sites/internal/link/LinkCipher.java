@@ -1,13 +1,11 @@
 package io.gossipdiscovery.sites.internal.link;
 
 import io.gossipdiscovery.internal.common.Hashes;
-
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
-
 import javax.crypto.BadPaddingException;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
@@ -42,16 +40,12 @@ public final class LinkCipher {
     private record Key(int secretId, int useId, SecretKey aes) {}
 
     private LinkCipher(List<byte[]> secrets, String use) {
-        keys =
-                secrets.stream()
-                        .map(
-                                it ->
-                                        new Key(
-                                                ByteBuffer.wrap(derive(it, "id")).getInt(),
-                                                ByteBuffer.wrap(derive(it, "id of " + use))
-                                                        .getInt(),
-                                                new SecretKeySpec(derive(it, use), "AES")))
-                        .toList();
+        keys = secrets.stream()
+                .map(it -> new Key(
+                        ByteBuffer.wrap(derive(it, "id")).getInt(),
+                        ByteBuffer.wrap(derive(it, "id of " + use)).getInt(),
+                        new SecretKeySpec(derive(it, use), "AES")))
+                .toList();
     }
 
     /**
@@ -75,7 +69,11 @@ public final class LinkCipher {
         byte[] nonce = new byte[NONCE_BYTES];
         RANDOM.nextBytes(nonce);
         byte[] message = new byte[HEAD_BYTES + content.length + TAG_BYTES];
-        ByteBuffer.wrap(message).put(VERSION).putInt(key.secretId).putInt(key.useId).put(nonce);
+        ByteBuffer.wrap(message)
+                .put(VERSION)
+                .putInt(key.secretId)
+                .putInt(key.useId)
+                .put(nonce);
         try {
             byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, key, message).doFinal(content);
             return ByteBuffer.wrap(message).put(HEAD_BYTES, encrypted).array();
@@ -90,7 +88,8 @@ public final class LinkCipher {
      */
     public boolean knowsSecretOf(byte[] message) {
         return message.length >= HEAD_BYTES
-                && keys.stream().anyMatch(it -> it.secretId == ByteBuffer.wrap(message).getInt(1));
+                && keys.stream()
+                        .anyMatch(it -> it.secretId == ByteBuffer.wrap(message).getInt(1));
     }
 
     /** Throws if a message is too short or has an unsupported protocol version. */
@@ -114,8 +113,7 @@ public final class LinkCipher {
 
     public byte[] decrypt(byte[] message) throws PollFailure.Found {
         checkHead(message);
-        PollFailure failure =
-                knowsSecretOf(message) ? PollFailure.OTHER_NAMES : PollFailure.OTHER_KEY;
+        PollFailure failure = knowsSecretOf(message) ? PollFailure.OTHER_NAMES : PollFailure.OTHER_KEY;
         for (Key key : keys) {
             if (key.useId == ByteBuffer.wrap(message).getInt(1 + Integer.BYTES)) {
                 try {
@@ -131,8 +129,7 @@ public final class LinkCipher {
         throw new PollFailure.Found(failure);
     }
 
-    private static Cipher cipher(int mode, Key key, byte[] message)
-            throws GeneralSecurityException {
+    private static Cipher cipher(int mode, Key key, byte[] message) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         byte[] nonce = Arrays.copyOfRange(message, NONCE_AT, HEAD_BYTES);
         cipher.init(mode, key.aes, new GCMParameterSpec(8 * TAG_BYTES, nonce));

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.sites.internal.link;
 
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
-
 import java.util.Collections;
 import java.util.Locale;
 import java.util.SortedMap;

@@ -4,13 +4,11 @@ import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.common.SecretFile;
 import io.gossipdiscovery.internal.config.SecurityConfig;
 import io.gossipdiscovery.sites.internal.link.SiteSettings.LinkSettings;
-
-import org.slf4j.Logger;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import org.slf4j.Logger;
 
 /**
  * The encryption keys of one link, read from a file that may change. Only one thread may call
@@ -41,11 +39,10 @@ public final class LinkKeys {
     public LinkKeys(String home, LinkSettings link) {
         this.home = home;
         this.link = link;
-        file =
-                new SecretFile(
-                        link.keyFile().toString(),
-                        "--link-key-file of the link to " + link.site(),
-                        IllegalArgumentException::new);
+        file = new SecretFile(
+                link.keyFile().toString(),
+                "--link-key-file of the link to " + link.site(),
+                IllegalArgumentException::new);
         ciphers = derive(read());
     }
 
@@ -86,10 +83,7 @@ public final class LinkKeys {
             return decode(
                     cluster.keyFile().isBlank()
                             ? cluster.keys()
-                            : new SecretFile(
-                                            cluster.keyFile(),
-                                            "the key file",
-                                            IllegalArgumentException::new)
+                            : new SecretFile(cluster.keyFile(), "the key file", IllegalArgumentException::new)
                                     .read()
                                     .lines()
                                     .toList());
@@ -107,8 +101,7 @@ public final class LinkKeys {
     }
 
     private static boolean overlap(List<byte[]> secrets, List<byte[]> others) {
-        return secrets.stream()
-                .anyMatch(mine -> others.stream().anyMatch(it -> Arrays.equals(it, mine)));
+        return secrets.stream().anyMatch(mine -> others.stream().anyMatch(it -> Arrays.equals(it, mine)));
     }
 
     /**

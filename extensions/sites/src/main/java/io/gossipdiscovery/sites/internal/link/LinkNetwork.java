@@ -3,7 +3,6 @@ package io.gossipdiscovery.sites.internal.link;
 import io.gossipdiscovery.bridge.internal.runtime.DnsCache;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Instance;
-
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.sites.internal.link;
 
 import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
-
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -10,16 +9,11 @@ import java.nio.charset.StandardCharsets;
  */
 public enum PollFailure {
     OTHER_NAMES(
-            403,
-            "This key is for other sites.",
-            "%s has no link to %s with this key. Compare the names of the sites"),
+            403, "This key is for other sites.", "%s has no link to %s with this key. Compare the names of the sites"),
     OTHER_KEY(403, "This key is unknown.", "%s uses another key, or has no link to %s"),
     OTHER_CERTIFICATE(
-            403,
-            "This certificate is not that of the site.",
-            "%s demands a client certificate with the DNS name %s"),
-    OTHER_VERSION(
-            400, "This version is unknown.", "%s uses another version of the link's protocol"),
+            403, "This certificate is not that of the site.", "%s demands a client certificate with the DNS name %s"),
+    OTHER_VERSION(400, "This version is unknown.", "%s uses another version of the link's protocol"),
     NOT_READY(
             503,
             "This link node does not know its cluster.",

@@ -51,24 +51,21 @@ public record PollRequest(
      * is invalid.
      */
     public static PollRequest read(byte[] bytes) {
-        return MessageFields.read(
-                bytes,
-                in -> {
-                    List<Integer> hashes = new ArrayList<>();
-                    PollRequest poll =
-                            new PollRequest(
-                                    MessageFields.text(in),
-                                    MessageFields.text(in),
-                                    in.getLong(),
-                                    in.getLong(),
-                                    in.get() != 0,
-                                    MessageFields.texts(in, MAX_SERVICES),
-                                    InstanceBatches.Hash.read(in),
-                                    hashes);
-                    while (hashes.size() < InstanceBatches.COUNT) {
-                        hashes.add(in.getInt());
-                    }
-                    return poll;
-                });
+        return MessageFields.read(bytes, in -> {
+            List<Integer> hashes = new ArrayList<>();
+            PollRequest poll = new PollRequest(
+                    MessageFields.text(in),
+                    MessageFields.text(in),
+                    in.getLong(),
+                    in.getLong(),
+                    in.get() != 0,
+                    MessageFields.texts(in, MAX_SERVICES),
+                    InstanceBatches.Hash.read(in),
+                    hashes);
+            while (hashes.size() < InstanceBatches.COUNT) {
+                hashes.add(in.getInt());
+            }
+            return poll;
+        });
     }
 }

@@ -55,26 +55,23 @@ public record PollResponse(
     public static PollResponse read(byte[] bytes) {
         return MessageFields.read(
                 bytes,
-                in ->
-                        new PollResponse(
-                                in.getLong(),
-                                in.getLong(),
-                                in.getChar(),
-                                in.get() != 0,
-                                in.get() != 0,
-                                MessageFields.texts(in, PollRequest.MAX_SERVICES),
-                                MessageFields.texts(in, PollRequest.MAX_SERVICES),
-                                InstanceBatches.Hash.read(in),
-                                readGroups(in)));
+                in -> new PollResponse(
+                        in.getLong(),
+                        in.getLong(),
+                        in.getChar(),
+                        in.get() != 0,
+                        in.get() != 0,
+                        MessageFields.texts(in, PollRequest.MAX_SERVICES),
+                        MessageFields.texts(in, PollRequest.MAX_SERVICES),
+                        InstanceBatches.Hash.read(in),
+                        readGroups(in)));
     }
 
     private static Map<Integer, InstanceBatch> readGroups(ByteBuffer in) {
         Map<Integer, InstanceBatch> groups = new TreeMap<>();
         for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
             int index = Byte.toUnsignedInt(in.get());
-            MessageFields.check(
-                    index < InstanceBatches.COUNT
-                            && groups.put(index, InstanceBatch.read(in)) == null);
+            MessageFields.check(index < InstanceBatches.COUNT && groups.put(index, InstanceBatch.read(in)) == null);
         }
         return groups;
     }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.sites.internal.link;
 
 import io.gossipdiscovery.model.Subscription;
 import io.netty.channel.EventLoop;
-
 import java.time.Instant;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;

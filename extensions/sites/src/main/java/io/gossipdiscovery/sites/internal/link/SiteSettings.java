@@ -4,7 +4,6 @@ import io.gossipdiscovery.bridge.internal.config.ListenAddress;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.SiteLink;
-
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -88,25 +87,22 @@ public record SiteSettings(
      * @throws IllegalArgumentException if a setting is wrong or missing
      */
     public static SiteSettings parse(Map<String, String> site, List<Map<String, String>> links) {
-        SiteSettings settings =
-                new SiteSettings(
-                        siteName("--site", text(site, "name").orElse("")),
-                        text(site, "listen")
-                                .map(it -> ListenAddress.parse("site-listen", it, 7950)),
-                        text(site, "address"),
-                        text(site, "weight-file").map(Path::of),
-                        tls(site),
-                        links.stream().map(SiteSettings::link).toList());
+        SiteSettings settings = new SiteSettings(
+                siteName("--site", text(site, "name").orElse("")),
+                text(site, "listen").map(it -> ListenAddress.parse("site-listen", it, 7950)),
+                text(site, "address"),
+                text(site, "weight-file").map(Path::of),
+                tls(site),
+                links.stream().map(SiteSettings::link).toList());
         settings.check();
         return settings;
     }
 
     private static Optional<Tls> tls(Map<String, String> site) {
-        List<Path> files =
-                Stream.of("tls-certificate", "tls-key", "tls-trust")
-                        .flatMap(it -> text(site, it).stream())
-                        .map(Path::of)
-                        .toList();
+        List<Path> files = Stream.of("tls-certificate", "tls-key", "tls-trust")
+                .flatMap(it -> text(site, it).stream())
+                .map(Path::of)
+                .toList();
         if (files.isEmpty()) {
             return Optional.empty();
         }
@@ -190,7 +186,10 @@ public record SiteSettings(
                         setting, site, service);
             }
         }
-        return services.stream().map(it -> it.toLowerCase(Locale.ROOT)).distinct().toList();
+        return services.stream()
+                .map(it -> it.toLowerCase(Locale.ROOT))
+                .distinct()
+                .toList();
     }
 
     /**
@@ -205,10 +204,7 @@ public record SiteSettings(
                 "--site is set, but there is no link. Add one with --link. Only link nodes need the name.");
         List<String> sites = new ArrayList<>(List.of(name));
         for (LinkSettings link : links) {
-            require(
-                    !link.site.equals(name),
-                    "--link is %s, as is --site. Write the name of the other site.",
-                    name);
+            require(!link.site.equals(name), "--link is %s, as is --site. Write the name of the other site.", name);
             require(
                     !sites.contains(link.site),
                     "--link is %s in two links. Write one link, with all addresses in --url.",

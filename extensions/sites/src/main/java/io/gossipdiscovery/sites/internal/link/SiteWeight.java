@@ -2,15 +2,13 @@ package io.gossipdiscovery.sites.internal.link;
 
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.model.SiteLink;
-
-import org.slf4j.Logger;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.slf4j.Logger;
 
 /**
  * A percentage that scales how much failover traffic other sites send to this site. It is read from
@@ -40,8 +38,7 @@ public final class SiteWeight {
         try {
             read();
         } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "--site-weight-file cannot be used: " + e + ". " + FIX);
+            throw new IllegalArgumentException("--site-weight-file cannot be used: " + e + ". " + FIX);
         }
     }
 
@@ -58,8 +55,7 @@ public final class SiteWeight {
         } catch (IOException e) {
             if (!isFailing) {
                 log.warn(
-                        "The weight file cannot be used, so the weight stays {} %: {}. {}",
-                        percent, e.toString(), FIX);
+                        "The weight file cannot be used, so the weight stays {} %: {}. {}", percent, e.toString(), FIX);
             }
             isFailing = true;
         }
@@ -71,10 +67,9 @@ public final class SiteWeight {
         }
         String text;
         try (InputStream in = Files.newInputStream(file.get())) {
-            text =
-                    new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8)
-                            .replace('%', ' ')
-                            .strip();
+            text = new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8)
+                    .replace('%', ' ')
+                    .strip();
         }
         if (!text.matches("100|\\d{1,2}")) {
             throw new IOException(file.get() + " contains no percentage");

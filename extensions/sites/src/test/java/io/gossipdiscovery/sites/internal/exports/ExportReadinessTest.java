@@ -10,12 +10,10 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.sites.internal.link.ClusterNode;
 import io.gossipdiscovery.test.internal.MemoryNetwork;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** Tests a link node that starts while it cannot reach the applications of its site. */
 class ExportReadinessTest {
@@ -38,15 +36,7 @@ class ExportReadinessTest {
 
     @Test
     void aPeerMayTurnOutToBeAnotherLinkNode() {
-        SiteLink toEu =
-                new SiteLink(
-                        "us",
-                        "eu",
-                        0,
-                        SiteLink.State.EXPORT_ONLY,
-                        Instant.EPOCH,
-                        Duration.ZERO,
-                        "");
+        SiteLink toEu = new SiteLink("us", "eu", 0, SiteLink.State.EXPORT_ONLY, Instant.EPOCH, Duration.ZERO, "");
         try (RunningNode fresh = start(2);
                 RunningNode link = start(1, "10.0.0.2:7946")) {
             link.externalInstances().announce(toEu);
@@ -60,11 +50,10 @@ class ExportReadinessTest {
     }
 
     private RunningNode start(int number, String... seeds) {
-        NodeConfig config =
-                NodeConfig.local()
-                        .bind("10.0.0." + number, 7946)
-                        .security(it -> it.withMode(SecurityMode.NONE))
-                        .seeds(seeds);
+        NodeConfig config = NodeConfig.local()
+                .bind("10.0.0." + number, 7946)
+                .security(it -> it.withMode(SecurityMode.NONE))
+                .seeds(seeds);
         return network.start(config);
     }
 }

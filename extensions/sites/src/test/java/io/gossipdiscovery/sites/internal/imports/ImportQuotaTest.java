@@ -8,9 +8,6 @@ import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -18,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 class ImportQuotaTest {
     private final ImportQuota quota = new ImportQuota();
@@ -30,12 +28,8 @@ class ImportQuotaTest {
             services.put(
                     name,
                     IntStream.range(0, size)
-                            .mapToObj(
-                                    i ->
-                                            Instance.of(name, "i" + i, "host", 80)
-                                                    .withRemote(
-                                                            new Instance.Remote(
-                                                                    site, true, false, 0)))
+                            .mapToObj(i -> Instance.of(name, "i" + i, "host", 80)
+                                    .withRemote(new Instance.Remote(site, true, false, 0)))
                             .toList());
         }
         return quota.divide(site, services, before, List.of());
@@ -67,35 +61,32 @@ class ImportQuotaTest {
 
     @Test
     void aNodeCanRegisterAShareAndThenTheLongestRecords() {
-        List<String> sites = IntStream.range(0, 64).mapToObj(i -> "s".repeat(30) + i).toList();
+        List<String> sites =
+                IntStream.range(0, 64).mapToObj(i -> "s".repeat(30) + i).toList();
         Map<String, List<Instance>> services = new LinkedHashMap<>();
         for (int i = 0; i < 2000; i++) {
-            Instance it =
-                    Instance.of("s" + i, "id", "host", 65535)
-                            .withRemote(new Instance.Remote(sites.get(0), true, false, 0));
+            Instance it = Instance.of("s" + i, "id", "host", 65535)
+                    .withRemote(new Instance.Remote(sites.get(0), true, false, 0));
             services.put("s" + i, List.of(it.withMetadata(Map.of("a", "ä".repeat(450)))));
         }
-        ImportQuota.Share share =
-                new ImportQuota().divide(sites.get(0), services, Set.of(), List.of());
+        ImportQuota.Share share = new ImportQuota().divide(sites.get(0), services, Set.of(), List.of());
 
         assertThat(share.imports()).hasSizeBetween(1500, 1999);
         try (GossipDiscovery node = RunningNode.start(NodeConfig.local())) {
-            share.imports()
-                    .values()
-                    .forEach(it -> node.externalInstances().register(it, ExternalState.ELSEWHERE));
+            share.imports().values().forEach(it -> node.externalInstances().register(it, ExternalState.ELSEWHERE));
             for (String site : sites) {
                 node.externalInstances()
-                        .announce(
-                                new SiteLink(
-                                        "h".repeat(32),
-                                        site,
-                                        63,
-                                        SiteLink.State.CONNECTING,
-                                        Instant.now(),
-                                        Duration.ofSeconds(1),
-                                        "p".repeat(300)));
+                        .announce(new SiteLink(
+                                "h".repeat(32),
+                                site,
+                                63,
+                                SiteLink.State.CONNECTING,
+                                Instant.now(),
+                                Duration.ofSeconds(1),
+                                "p".repeat(300)));
             }
-            assertThat(node.externalInstances().all()).hasSameSizeAs(share.imports().values());
+            assertThat(node.externalInstances().all())
+                    .hasSameSizeAs(share.imports().values());
         }
     }
 }

@@ -5,10 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.sites.internal.link.LinkNetwork;
-
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -19,6 +15,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ImportReachabilityCheckTest {
     private static final int TICKS_PER_SECOND = 10;
@@ -73,9 +71,12 @@ class ImportReachabilityCheckTest {
     }
 
     private List<String> importServices(int count) {
-        List<String> services = IntStream.range(0, count).mapToObj(it -> "service-" + it).toList();
+        List<String> services =
+                IntStream.range(0, count).mapToObj(it -> "service-" + it).toList();
         check.update(
-                services.stream().map(it -> Instance.of(it, it, "10.0.0.1", 8080)).toList(),
+                services.stream()
+                        .map(it -> Instance.of(it, it, "10.0.0.1", 8080))
+                        .toList(),
                 nowNanos);
         return services;
     }
@@ -100,8 +101,7 @@ class ImportReachabilityCheckTest {
 
         @Override
         public void probe(Instance instance, Consumer<Result> listener) {
-            Result result =
-                    blocked.contains(instance.key().service()) ? Result.REFUSED : Result.ACCEPTED;
+            Result result = blocked.contains(instance.key().service()) ? Result.REFUSED : Result.ACCEPTED;
             answers.add(() -> listener.accept(result));
         }
 

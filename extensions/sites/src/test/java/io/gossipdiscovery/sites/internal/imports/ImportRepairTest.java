@@ -1,7 +1,6 @@
 package io.gossipdiscovery.sites.internal.imports;
 
 import static io.gossipdiscovery.bridge.internal.runtime.Nodes.await;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
@@ -10,19 +9,16 @@ import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.SiteLink.State;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 class ImportRepairTest {
     private static final Instance ORDERS =
-            Instance.of("orders", "1", "192.0.2.1", 80)
-                    .withRemote(new Instance.Remote("us", true, false, 0));
+            Instance.of("orders", "1", "192.0.2.1", 80).withRemote(new Instance.Remote("us", true, false, 0));
     private static final long DELAY = ImportRepair.DELAY.toNanos();
 
     private final Nodes nodes = new Nodes();
@@ -35,13 +31,11 @@ class ImportRepairTest {
     }
 
     private List<Instance.Key> due(long nowNanos, Instance... imports) {
-        var view =
-                new ImportRepair.View(
-                        node.catalog(),
-                        node.members(),
-                        key -> node.externalInstances().get(key).isPresent());
-        return repair.due(
-                imports.length == 0 ? Map.of() : Map.of(ORDERS.key(), imports[0]), view, nowNanos);
+        var view = new ImportRepair.View(
+                node.catalog(),
+                node.members(),
+                key -> node.externalInstances().get(key).isPresent());
+        return repair.due(imports.length == 0 ? Map.of() : Map.of(ORDERS.key(), imports[0]), view, nowNanos);
     }
 
     private List<Instance.Key> dueAtSecondAnswer(Instance... imports) {

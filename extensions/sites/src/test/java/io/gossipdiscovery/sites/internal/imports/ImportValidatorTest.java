@@ -6,29 +6,24 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.sites.internal.link.InstanceBatches;
 import io.gossipdiscovery.sites.internal.link.SiteSettings.LinkSettings;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The other site has a valid key, and lies. */
 class ImportValidatorTest {
     private static final Instance ORDERS = Instance.of("orders", "1", "10.1.0.1", 80);
     private static final Instance.Remote LISTED = new Instance.Remote("us", true, false, 0);
     private static final Instance LOCAL =
-            Instance.of("payments", "1", "10.0.0.1", 80)
-                    .withMetadata(Map.of("management.port", "81"));
+            Instance.of("payments", "1", "10.0.0.1", 80).withMetadata(Map.of("management.port", "81"));
 
     private static ImportValidator.Result check(Instance sent) {
-        LinkSettings link =
-                new LinkSettings(
-                        "us", Path.of("key"), List.of(), List.of(), List.of("orders"), List.of());
+        LinkSettings link = new LinkSettings("us", Path.of("key"), List.of(), List.of(), List.of("orders"), List.of());
         return new ImportValidator(link, Address.parse("10.0.0.2:7946"))
                 .check(
                         InstanceBatches.of(List.of(new InstanceBatches.Entry(sent))),
@@ -45,16 +40,15 @@ class ImportValidatorTest {
     @Test
     void metadataThatActsOnOtherThingsIsRemoved() {
         Map<String, String> metadata = new HashMap<>(Map.of("team", "a"));
-        for (String name :
-                List.of(
-                        "gossip.site",
-                        "gossip.anything",
-                        "gossip-id",
-                        "management.address",
-                        "Management.Context-Path",
-                        "tag.0",
-                        "weight",
-                        "user.password")) {
+        for (String name : List.of(
+                "gossip.site",
+                "gossip.anything",
+                "gossip-id",
+                "management.address",
+                "Management.Context-Path",
+                "tag.0",
+                "weight",
+                "user.password")) {
             metadata.put(name, "x");
         }
 

@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.SiteLink.State;
 import io.gossipdiscovery.sites.internal.link.PollFailure;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class LinkStateTest {
     private static final long TICK_NANOS = Duration.ofMillis(100).toNanos();

@@ -6,17 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.sites.internal.link.SiteSettings.LinkSettings;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 
 @ExtendWith(OutputCaptureExtension.class)
 class LinkKeysTest {
@@ -24,7 +22,8 @@ class LinkKeysTest {
     private static final String NEW = "B".repeat(42) + "A=";
     private static final byte[] CONTENT = {1, 2, 3};
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private LinkKeys keys(String home, String site) throws IOException {
         return new LinkKeys(
@@ -72,9 +71,7 @@ class LinkKeysTest {
 
         assertLinked(eu, keys("us", "eu"));
         BackgroundLog.flush();
-        assertThat(output.getAll())
-                .containsOnlyOnce("keeps its old keys")
-                .doesNotContain(NEW, "secret");
+        assertThat(output.getAll()).containsOnlyOnce("keeps its old keys").doesNotContain(NEW, "secret");
     }
 
     @Test

@@ -15,7 +15,6 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdDelegatingSerializer;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.databind.util.Converter;
-
 import java.time.Month;
 import java.time.Year;
 import java.util.Arrays;
@@ -34,23 +33,18 @@ public final class EventJson {
     public static JsonMapper.Builder builder() {
         SimpleModule forms = new SimpleModule();
         store(forms, Month.class, Integer.class, Month::getValue, Month::of);
-        forms.addKeyDeserializer(
-                Month.class,
-                new KeyDeserializer() {
-                    @Override
-                    public Month deserializeKey(String name, DeserializationContext context) {
-                        return Month.valueOf(name);
-                    }
-                });
+        forms.addKeyDeserializer(Month.class, new KeyDeserializer() {
+            @Override
+            public Month deserializeKey(String name, DeserializationContext context) {
+                return Month.valueOf(name);
+            }
+        });
         store(forms, Locale.class, String.class, Locale::toLanguageTag, Locale::forLanguageTag);
         return JsonMapper.builder()
                 .findAndAddModules()
                 .addModule(forms)
                 .withConfigOverride(
-                        Year.class,
-                        year ->
-                                year.setFormat(
-                                        JsonFormat.Value.forShape(JsonFormat.Shape.NUMBER_INT)))
+                        Year.class, year -> year.setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.NUMBER_INT)))
                 .disable(MapperFeature.USE_GETTERS_AS_SETTERS)
                 .visibility(PropertyAccessor.CREATOR, Visibility.PUBLIC_ONLY)
                 .enable(MapperFeature.USE_STD_BEAN_NAMING)
@@ -81,19 +75,12 @@ public final class EventJson {
      * JSON, for example a {@code Month} as an {@code Integer}.
      */
     private static <T, F> void store(
-            SimpleModule module,
-            Class<T> type,
-            Class<F> form,
-            Function<T, F> write,
-            Function<F, T> read) {
-        module.addSerializer(
-                type, new StdDelegatingSerializer(new Conversion<>(type, form, write)));
-        module.addDeserializer(
-                type, new StdDelegatingDeserializer<>(new Conversion<>(form, type, read)));
+            SimpleModule module, Class<T> type, Class<F> form, Function<T, F> write, Function<F, T> read) {
+        module.addSerializer(type, new StdDelegatingSerializer(new Conversion<>(type, form, write)));
+        module.addDeserializer(type, new StdDelegatingDeserializer<>(new Conversion<>(form, type, read)));
     }
 
-    private record Conversion<I, O>(Class<I> from, Class<O> to, Function<I, O> function)
-            implements Converter<I, O> {
+    private record Conversion<I, O>(Class<I> from, Class<O> to, Function<I, O> function) implements Converter<I, O> {
         @Override
         public O convert(I value) {
             return function.apply(value);

@@ -1,13 +1,12 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import org.jspecify.annotations.Nullable;
-import org.springframework.cloud.client.loadbalancer.LoadBalancerRequest;
-import org.springframework.util.ReflectionUtils;
-
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerRequest;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Ensures that a retry runs the interceptors that follow the load balancer, such as one that adds a
@@ -31,8 +30,7 @@ final class LaterInterceptors {
             position.set(execution, later);
             List<Object> interceptors = new ArrayList<>();
             later.forEachRemaining(interceptors::add);
-            Runnable rewind =
-                    () -> ReflectionUtils.setField(position, execution, interceptors.iterator());
+            Runnable rewind = () -> ReflectionUtils.setField(position, execution, interceptors.iterator());
             rewind.run();
             return rewind;
         } catch (ReflectiveOperationException | RuntimeException e) {
