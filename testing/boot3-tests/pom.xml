@@ -25,7 +25,7 @@
             **/RestartingApplication.java,**/ShopApplication.java,**/ImpostorTest.java,**/OutlierInstanceTest.java,**/OwnRulesTest.java,
             **/AdminServerTest.java,**/SitesBesideRegistryTest.java,**/Sites.java,**/GatewaySignalsTest.java,**/IngressLoopTest.java,**/ChecklistTest.java,
             **/ServedRequestsTest.java,**/TimeoutRetryTest.java,**/LostInstanceTest.java,**/StoreProcess.java,
-            **/GuidePropertiesTest.java,**/LanesTest.java,**/LaneBreakersTest.java,**/LaneApplications.java,**/PriceChanged.java,test/resources/**</boot3.included>
+            **/GuidePropertiesTest.java,**/PriceChanged.java,test/resources/**</boot3.included>
     </properties>
 
     <dependencies>

@@ -34,7 +34,7 @@ class ArchitectureTest {
             List.of("autoconfigure"),
             List.of("actuator"),
             List.of("loadbalancer", "monitoring", "registration"),
-            List.of("configserver", "lane"),
+            List.of("configserver"),
             List.of("discovery", "events"),
             List.of("node"),
             List.of("network"),

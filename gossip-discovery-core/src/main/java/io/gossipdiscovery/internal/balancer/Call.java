@@ -30,11 +30,6 @@ public final class Call<T> {
         return instance;
     }
 
-    /** Returns whether this balancer learns from the call. */
-    public boolean belongsTo(Balancer<?> other) {
-        return balancer == other;
-    }
-
     /** Reports how the call has ended. */
     public void end(Outcome outcome, long nowNanos) {
         balancer.ended(this, outcome, null, nowNanos);

@@ -54,7 +54,7 @@ public final class GossipFallbackAutoConfiguration {
         FallbackDiscoveryClient client = new FallbackDiscoveryClient(template);
         LoggerFactory.getLogger(FallbackDiscoveryClient.class)
                 .warn(
-                        "Gossip is switched off (gossip.discovery.enabled), so load-balanced calls go to {}. Instance filters, lanes and statuses such as OUT_OF_SERVICE no longer apply.",
+                        "Gossip is switched off (gossip.discovery.enabled), so load-balanced calls go to {}. Instance filters and statuses such as OUT_OF_SERVICE no longer apply.",
                         template);
         return client;
     }

@@ -3,10 +3,8 @@ package io.gossipdiscovery.spring.autoconfigure;
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
-import io.gossipdiscovery.spring.internal.lane.Lanes;
 import io.gossipdiscovery.spring.internal.loadbalancer.BalancerNodeAdapter;
 import io.gossipdiscovery.spring.internal.loadbalancer.CallReporter;
-import io.gossipdiscovery.spring.internal.loadbalancer.ClientRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.FallbackCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup;
@@ -91,21 +89,8 @@ public final class GossipLoadBalancerClientConfiguration {
 
     @Bean("gossip.callReporter")
     CallReporter gossipCallReporter(
-            NodeLifecycle node,
-            ServiceBalancer balancer,
-            InstanceLookup lookup,
-            ConnectionCheck check,
-            ObjectProvider<ClientRetry> clientRetry,
-            LoadBalancerClientFactory loadBalancers,
-            Lanes lanes,
-            FallbackCheck fallbackCheck) {
-        return new CallReporter(
-                lookup,
-                new BalancerNodeAdapter(node, balancer, check),
-                clientRetry.getIfAvailable(),
-                loadBalancers,
-                lanes,
-                fallbackCheck);
+            NodeLifecycle node, ServiceBalancer balancer, ConnectionCheck check, FallbackCheck fallbackCheck) {
+        return new CallReporter(balancer, new BalancerNodeAdapter(node, balancer, check), fallbackCheck);
     }
 
     @Bean("gossip.callRecorder")

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
-import io.gossipdiscovery.spring.internal.lane.OtherRegistryCheck;
 import io.gossipdiscovery.spring.internal.properties.FrozenSwitches;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.UnknownPropertiesCheck;
@@ -34,12 +33,6 @@ public final class GossipPropertiesCheckAutoConfiguration {
     @RegisterReflectionForBinding(GossipDiscoveryProperties.class)
     UnknownPropertiesCheck gossipUnknownPropertiesCheck(ConfigurableApplicationContext context) {
         return new UnknownPropertiesCheck(context);
-    }
-
-    @Bean("gossip.otherRegistryCheck")
-    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-    static OtherRegistryCheck gossipOtherRegistryCheck(Environment environment) {
-        return new OtherRegistryCheck(environment);
     }
 
     /** Puts the switches into a bean definition, where processing ahead of time preserves them. */

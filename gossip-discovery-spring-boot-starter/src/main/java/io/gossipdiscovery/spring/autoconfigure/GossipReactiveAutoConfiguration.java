@@ -2,14 +2,11 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.loadbalancer.CallHeaders;
-import io.gossipdiscovery.spring.internal.loadbalancer.ClientRetry;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
+import io.gossipdiscovery.spring.internal.loadbalancer.FailoverHeader;
 import io.gossipdiscovery.spring.internal.loadbalancer.IncomingRequest;
-import io.gossipdiscovery.spring.internal.loadbalancer.RetryingWebClientFilter;
-import io.gossipdiscovery.spring.internal.loadbalancer.RetryingWebFluxGateway;
 import io.gossipdiscovery.spring.internal.loadbalancer.ShadowedRouteWarning;
-import io.gossipdiscovery.spring.internal.loadbalancer.SpringRetryWebClientFilter;
+import io.gossipdiscovery.spring.internal.loadbalancer.WebClientCancellation;
 import io.gossipdiscovery.spring.internal.loadbalancer.WebFluxGatewayFilter;
 import io.gossipdiscovery.spring.node.GossipNode;
 import org.springframework.beans.factory.ObjectProvider;
@@ -61,44 +58,41 @@ public final class GossipReactiveAutoConfiguration {
     @ConditionalOnClass(LoadBalancerClientFactory.class)
     @ConditionalOnBean(ConnectionCheck.class)
     static class Client {
-        @Bean("gossip.retryingWebClientFilter")
+        @Bean("gossip.webClientFilter")
         @ConditionalOnProperty(
                 name = "spring.cloud.loadbalancer.retry.enabled",
                 havingValue = "false",
                 matchIfMissing = true)
         @ConditionalOnMissingBean(LoadBalancedExchangeFilterFunction.class)
-        RetryingWebClientFilter retryingWebClientFilter(
+        WebClientCancellation.Filter gossipWebClientFilter(
                 LoadBalancerClientFactory loadBalancers,
-                ObjectProvider<LoadBalancerClientRequestTransformer> transformers,
-                CallHeaders.ForWebClient headers,
-                ObjectProvider<ClientRetry> clientRetry) {
-            return new RetryingWebClientFilter(
-                    loadBalancers, transformers.orderedStream().toList(), headers, clientRetry.getIfAvailable());
+                ObjectProvider<LoadBalancerClientRequestTransformer> transformers) {
+            return new WebClientCancellation.Filter(
+                    loadBalancers, transformers.orderedStream().toList());
         }
 
         @Bean("gossip.springRetryWebClientFilter")
         @ConditionalOnProperty(name = "spring.cloud.loadbalancer.retry.enabled", havingValue = "true")
         @ConditionalOnMissingBean(LoadBalancedExchangeFilterFunction.class)
-        SpringRetryWebClientFilter springRetryWebClientFilter(
+        WebClientCancellation.RetryableFilter springRetryWebClientFilter(
                 LoadBalancerRetryPolicy.Factory policies,
                 LoadBalancerClientFactory loadBalancers,
-                ObjectProvider<LoadBalancerClientRequestTransformer> transformers,
-                CallHeaders.ForWebClient headers) {
-            return new SpringRetryWebClientFilter(
-                    policies, loadBalancers, transformers.orderedStream().toList(), headers);
+                ObjectProvider<LoadBalancerClientRequestTransformer> transformers) {
+            return new WebClientCancellation.RetryableFilter(
+                    policies, loadBalancers, transformers.orderedStream().toList());
         }
 
-        @Bean("gossip.webClientHeaders")
+        @Bean("gossip.webClientFailoverHeader")
         @ConditionalOnMissingBean
-        CallHeaders.ForWebClient gossipWebClientHeaders(CallHeaders headers) {
-            return new CallHeaders.ForWebClient(headers);
+        FailoverHeader.ForWebClient gossipWebClientFailoverHeader() {
+            return new FailoverHeader.ForWebClient();
         }
 
         @Bean("gossip.incomingRequestFilter")
         @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
         @ConditionalOnMissingBean
-        IncomingRequest.Filter gossipIncomingRequestFilter() {
-            return new IncomingRequest.Filter();
+        IncomingRequest.WebFluxFilter gossipIncomingRequestFilter() {
+            return new IncomingRequest.WebFluxFilter();
         }
     }
 
@@ -108,8 +102,8 @@ public final class GossipReactiveAutoConfiguration {
     static class Gateway {
         @Bean("gossip.webFluxGatewayFilter")
         @ConditionalOnMissingBean
-        WebFluxGatewayFilter gossipWebFluxGatewayFilter(CallHeaders headers) {
-            return new WebFluxGatewayFilter(headers);
+        WebFluxGatewayFilter gossipWebFluxGatewayFilter() {
+            return new WebFluxGatewayFilter();
         }
 
         @Bean("gossip.shadowedRouteWarning")
@@ -117,12 +111,6 @@ public final class GossipReactiveAutoConfiguration {
         ShadowedRouteWarning gossipShadowedRouteWarning(
                 ObjectProvider<RouteLocator> routes, ObjectProvider<DiscoveryLocatorProperties> locator) {
             return new ShadowedRouteWarning(routes, locator);
-        }
-
-        @Bean("gossip.retryingWebFluxGateway")
-        @ConditionalOnBean(ClientRetry.class)
-        static RetryingWebFluxGateway retryingWebFluxGateway() {
-            return new RetryingWebFluxGateway();
         }
     }
 }

@@ -14,7 +14,6 @@ import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
 import io.gossipdiscovery.spring.internal.actuator.KeySanitizer;
 import io.gossipdiscovery.spring.internal.discovery.ChangePublisher;
 import io.gossipdiscovery.spring.internal.events.LocalEvents;
-import io.gossipdiscovery.spring.internal.lane.OtherRegistryCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
@@ -139,7 +138,6 @@ class ConditionsTest {
                             KeySanitizer.class,
                             GossipKeySanitizerAutoConfiguration.class,
                             UnknownPropertiesCheck.class,
-                            OtherRegistryCheck.class,
                             GossipPropertiesCheckAutoConfiguration.class);
         });
     }

@@ -124,11 +124,10 @@ class ServedRequestsTest {
 
     @ParameterizedTest
     @CsvSource({"mvc, /health", "flux, /actuator/health"})
-    void actuatorProbesAndLanesAreLeftOutAndAStreamIsNotTimed(String name, String health) throws IOException {
+    void actuatorAndProbesAreLeftOutAndAStreamIsNotTimed(String name, String health) throws IOException {
         CallCounts before = counts(name);
         assertThat(send(name, "GET " + health + "/readiness", "Accept: */*")).contains("status");
         assertThat(send(name, "GET /livez", "Accept: */*")).contains("UP");
-        send(name, "GET /ok", "Gossip-Lane: pr-42");
         send(name, "GET /ok", "Accept: text/event-stream");
 
         await().atMost(LIMIT).until(() -> counts(name).calls() > before.calls());

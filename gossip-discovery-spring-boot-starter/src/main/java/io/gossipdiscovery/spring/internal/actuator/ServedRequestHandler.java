@@ -5,8 +5,6 @@ import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.metrics.ServedRequests;
 import io.gossipdiscovery.internal.report.metrics.ServedRequests.Failure;
-import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
-import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
@@ -26,7 +24,7 @@ import org.springframework.http.MediaType;
 
 /**
  * Feeds Spring's observations of HTTP requests into the node's {@link ServedRequests}. It leaves
- * out Actuator, the requests of other lanes, and everything before the application is ready, such
+ * out Actuator, and everything before the application is ready, such
  * as its warm-up. Thread-safe.
  *
  * @param <C> the context with which a web stack describes a request
@@ -48,7 +46,7 @@ public abstract class ServedRequestHandler<C extends Observation.Context>
     private final ApplicationContext application;
     private volatile @Nullable Setup setup;
 
-    private record Setup(NodeLifecycle node, boolean isInLane, List<String> actuatorPaths) {}
+    private record Setup(NodeLifecycle node, List<String> actuatorPaths) {}
 
     /** A running request. A stream has no latency, and therefore no {@code second}. */
     private record Started(ServedRequests requests, CallWindow.@Nullable Second second, long nanos) {}
@@ -81,7 +79,7 @@ public abstract class ServedRequestHandler<C extends Observation.Context>
             List<String> paths = application.getBeanProvider(PathMappedEndpoints.class).stream()
                     .flatMap(ServedRequestHandler::pathsOf)
                     .toList();
-            setup = new Setup(node, node.config().labels().containsKey(NodeMetadata.LANE), paths);
+            setup = new Setup(node, paths);
         }
     }
 
@@ -119,7 +117,7 @@ public abstract class ServedRequestHandler<C extends Observation.Context>
                 return false;
             }
         }
-        return ready.isInLane || header(context, LaneHeader.NAME) == null;
+        return true;
     }
 
     private boolean isStream(C context) {

@@ -2,7 +2,6 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
-import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup.Scope;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryCl
 import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
 import org.springframework.cloud.loadbalancer.core.DiscoveryClientServiceInstanceListSupplier;
 import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
 
 /**
  * Answers a blocking lookup of one service with the instances that its balancer offers. Other
@@ -64,8 +64,8 @@ final class BalancerDiscoveryClient implements DiscoveryClient {
         }
         Optional<Scope> ofRun = lookup.joinRun(directUpdate);
         update.run();
-        Scope scope = ofRun.orElseGet(
-                () -> lookup.widestScope(() -> IncomingHeaders.current().isFailoverOf(name)));
+        Scope scope =
+                ofRun.orElseGet(() -> lookup.widestScope(() -> IncomingRequest.isFailoverOf(name, Context.empty())));
         // A supplier may change the list, as it can with other registries.
         return new ArrayList<>(lookup.offer(scope));
     }

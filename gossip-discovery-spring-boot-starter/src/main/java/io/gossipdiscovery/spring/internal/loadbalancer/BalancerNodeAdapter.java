@@ -202,22 +202,13 @@ public final class BalancerNodeAdapter {
         }
     }
 
-    Catalog catalog() {
-        return node.catalog();
-    }
-
-    /** Returns the instances of the service in all sites. */
-    List<CatalogEntry> entriesIn(Catalog catalog) {
-        return Stream.concat(catalog.all(service).stream(), catalog.remote(service).stream())
-                .toList();
-    }
-
     /**
      * Finds the catalog entry for an address. Returns empty if the instance has gone, or comes from
      * another registry.
      */
     private Optional<CatalogEntry> find(Target target) {
-        return entriesIn(catalog()).stream()
+        Catalog catalog = node.catalog();
+        return Stream.concat(catalog.all(service).stream(), catalog.remote(service).stream())
                 .filter(entry -> Target.of(entry.instance()).equals(target))
                 .findFirst();
     }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
-import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
 import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup.Scope;
 import java.util.List;
 import java.util.Optional;
@@ -75,8 +74,8 @@ final class BalancerReactiveDiscoveryClient implements ReactiveDiscoveryClient {
             lookup.hasStandardClient = true;
         }
         Optional<Scope> ofRun = lookup.joinRun(directUpdate);
-        return Flux.deferContextual(context -> offer(ofRun.orElseGet(
-                () -> lookup.widestScope(() -> IncomingHeaders.current(context).isFailoverOf(name)))));
+        return Flux.deferContextual(context ->
+                offer(ofRun.orElseGet(() -> lookup.widestScope(() -> IncomingRequest.isFailoverOf(name, context)))));
     }
 
     private Flux<ServiceInstance> offer(Scope scope) {

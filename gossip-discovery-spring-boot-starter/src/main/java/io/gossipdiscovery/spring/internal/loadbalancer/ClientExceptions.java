@@ -25,7 +25,6 @@ import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.client.RestClientResponseException;
 import org.springframework.web.reactive.function.client.WebClientRequestException;
@@ -35,9 +34,6 @@ import org.springframework.web.reactive.function.client.WebClientResponseExcepti
  * Classifies the exceptions of HTTP clients. It looks only at types and stack frames, because the
  * operating system localizes error messages. Some types are compared by name, because their
  * libraries may not be on the classpath.
- *
- * <p>Even a failed connection does not prove that the request was not sent, because the client may
- * have opened a second connection, for example for a redirect.
  */
 final class ClientExceptions {
     /** Maximum number of nested causes to look at. */
@@ -72,13 +68,6 @@ final class ClientExceptions {
     /** The methods of the JDK in which a socket connects. */
     private static final Set<String> CONNECTING = Set.of("connect", "connect0", "finishConnect");
 
-    /**
-     * The classes of the JDK and of Reactor Netty that report a broken connection with a plain
-     * {@link IOException}.
-     */
-    private static final String CONNECTION_CLASSES =
-            "(sun\\.nio\\.ch|jdk\\.internal\\.net\\.http|reactor\\.netty)\\..*";
-
     private static final boolean HAS_WEB_CLIENT = ClassUtils.isPresent(
             "org.springframework.web.reactive.function.client.WebClientRequestException",
             ClientExceptions.class.getClassLoader());
@@ -111,32 +100,6 @@ final class ClientExceptions {
         return isAbout(called, exception, isGateway)
                 && outcomeOf(exception) == Outcome.TIMEOUT
                 && causes(exception).stream().anyMatch(it -> name(it).contains("Timeout"));
-    }
-
-    /**
-     * Returns whether a plain {@link IOException} only looks like a broken connection. An
-     * interceptor may throw one to reject a response, and the JDK's client does so if its timeout
-     * closes a body that an interceptor is reading.
-     */
-    static boolean isFromHandlingTheResponse(Throwable exception) {
-        Throwable root = NestedExceptionUtils.getMostSpecificCause(exception);
-        return root.getClass() == IOException.class
-                        && Arrays.stream(root.getStackTrace())
-                                .limit(1)
-                                .noneMatch(frame -> frame.getClassName().matches(CONNECTION_CLASSES))
-                || causes(exception).stream().anyMatch(it -> isThrownIn(it, "HttpResponseInputStream"));
-    }
-
-    /**
-     * Returns whether Reactor Netty or Jetty found the connection closed when it wrote the request.
-     * Their servers throw the same exceptions for an aborted upload, so the result is valid only
-     * for a request without a body.
-     */
-    static boolean isClosedWhileSending(Throwable exception, ServiceInstance called, boolean isGateway) {
-        List<Throwable> causes = causes(exception);
-        return isAbout(called, exception, isGateway)
-                && causes.stream().noneMatch(ClientExceptions::hasStoppedWaiting)
-                && causes.stream().anyMatch(it -> name(it).matches("(Aborted|Eof|AsynchronousClose)Exception"));
     }
 
     private static boolean isFromTransport(Throwable cause) {

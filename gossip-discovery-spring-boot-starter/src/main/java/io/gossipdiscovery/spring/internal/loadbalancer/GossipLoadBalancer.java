@@ -3,12 +3,8 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.CandidateSubset;
 import io.gossipdiscovery.internal.balancer.Target;
-import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
-import io.gossipdiscovery.spring.internal.lane.IncomingHeaders;
-import io.gossipdiscovery.spring.internal.lane.Lanes;
 import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup.Scope;
-import io.gossipdiscovery.spring.internal.loadbalancer.RetryRouting.FirstList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,14 +27,12 @@ import reactor.util.context.ContextView;
  * Chooses the instance for each call, and passes it to Spring's round-robin balancer as a list of
  * one. The application's {@link ServiceInstanceListSupplier} chain runs first, so hints, API
  * versions, sticky sessions and weights work as usual. The {@link Balancer} then chooses among the
- * remaining instances. A call that has the header of a lane with this service skips both.
- * Thread-safe.
+ * remaining instances. Thread-safe.
  */
 final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     private final ServiceBalancer service;
     private final InstanceLookup lookup;
     private final CallReporter reporter;
-    private final Lanes lanes;
 
     /**
      * The application's chain of instance suppliers, which applies rules such as hints and sticky
@@ -46,8 +40,6 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
      * the {@link Balancer} does their work, and so is a cache with only discovery behind it.
      */
     private final ServiceInstanceListSupplier rules;
-
-    private final boolean hasOnlySpringsSuppliers;
 
     /**
      * A fast path that refreshes the list of instances without calling the application's instance
@@ -59,14 +51,8 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     /**
      * The input for one load balancing decision: the request, the instances already tried, and
      * whether the call must stay in this site.
-     *
-     * @param retry null unless this is the built-in retry
      */
-    private record Attempt(
-            Request<?> request,
-            List<Target> tried,
-            boolean staysInSite,
-            @Nullable Retry retry) {
+    private record Attempt(Request<?> request, List<Target> tried, boolean staysInSite) {
         Scope scope(CandidateSubset offer) {
             return new Scope(offer, staysInSite);
         }
@@ -77,15 +63,11 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
             ServiceBalancer service,
             InstanceLookup lookup,
             CallReporter reporter,
-            Lanes lanes,
             LoadBalancerZoneConfig zone) {
         super(supplier);
-        this.lanes = lanes;
-        reporter.trustChoices();
         this.service = service;
         this.lookup = lookup;
         this.reporter = reporter;
-        hasOnlySpringsSuppliers = RetryRouting.isSpringsChain(supplier);
         ServiceInstanceListSupplier inner = supplier;
         boolean isCached = false;
         // Bypass Spring's retry, caching and zone suppliers, because the Balancer does their work.
@@ -116,44 +98,23 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     @Override
     @SuppressWarnings("rawtypes")
     public Flux<List<ServiceInstance>> get(Request request) {
-        Retry resent = ClientRetry.current();
         return Mono.deferContextual(context -> {
-                    IncomingHeaders incoming = IncomingHeaders.current(context);
-                    Attempt attempt = attempt(request, resent, context, incoming);
-                    LaneHeader laneHeader = CallHeaders.laneHeaderOf(lanes, request, incoming);
-                    return laneHeader == null ? choose(attempt) : chooseInLane(attempt, laneHeader);
+                    WebClientCancellation.reportTo(reporter, request, context);
+                    return choose(attempt(request, context));
                 })
                 .flux();
     }
 
-    /**
-     * Asks the lane again after a shared instance has been chosen. On an event loop, only that
-     * choice waits for a starting node to learn the cluster.
-     */
-    private Mono<List<ServiceInstance>> chooseInLane(Attempt attempt, LaneHeader laneHeader) {
-        Mono<List<ServiceInstance>> inLane = Mono.defer(
-                        () -> Mono.justOrEmpty(lanes.balancers().pick(service.service(), laneHeader, attempt.tried)))
-                // The suppliers have not run, so they have allowed no shared instance.
-                .map(it -> List.of(remember(attempt, it, List.of())));
-        return inLane.switchIfEmpty(Mono.defer(() -> choose(attempt)).flatMap(inLane::defaultIfEmpty));
-    }
-
-    private Attempt attempt(Request<?> request, @Nullable Retry resent, ContextView context, IncomingHeaders incoming) {
+    private Attempt attempt(Request<?> request, ContextView context) {
         List<Target> tried = new ArrayList<>(GatewayAttempts.tried(request));
-        if (resent != null) {
-            tried.add(resent.failed());
-        }
         if (request.getContext() instanceof RetryableRequestContext retry
                 && retry.getPreviousServiceInstance() != null) {
             tried.add(ServiceBalancer.targetOf(retry.getPreviousServiceInstance()));
         }
-        WebClientAttempt webClient = context.getOrDefault(WebClientAttempt.class, null);
-        if (webClient != null) {
-            webClient.chooses(request, reporter);
-        }
         boolean staysInSite = lookup.hasOtherSites()
-                && (CallHeaders.isFailover(request, service.service()) || incoming.isFailoverOf(service.service()));
-        return new Attempt(request, tried, staysInSite, resent);
+                && (FailoverHeader.isIn(request, service.service())
+                        || IncomingRequest.isFailoverOf(service.service(), context));
+        return new Attempt(request, tried, staysInSite);
     }
 
     private Mono<List<ServiceInstance>> choose(Attempt attempt) {
@@ -167,10 +128,6 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     }
 
     private Mono<Optional<ServiceInstance>> pick(Attempt attempt) {
-        if (attempt.retry != null && attempt.retry.routing() instanceof FirstList first) {
-            service.followGossip(lookup.node.catalog());
-            return Mono.just(pick(attempt, first.remaining(allInstances())));
-        }
         Mono<Void> update = updateWithoutRules;
         return update == null
                 ? applyRules(attempt, CandidateSubset.PREFERRED).flatMap(left -> pickOrWiden(attempt, left))
@@ -182,22 +139,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     }
 
     private Optional<ServiceInstance> pick(Attempt attempt, List<ServiceInstance> left) {
-        return service.balancer().pick(left, attempt.tried, System.nanoTime()).map(it -> remember(attempt, it, left));
-    }
-
-    /** Tells the reporter where a retry of this attempt may go, and returns the chosen instance. */
-    private ServiceInstance remember(Attempt attempt, ServiceInstance chosen, List<ServiceInstance> allowed) {
-        reporter.chose(
-                attempt.request,
-                chosen,
-                hasOnlySpringsSuppliers && lookup.hasStandardClient
-                        ? RetryRouting.CHOOSE_AGAIN
-                        : new FirstList(List.copyOf(allowed), allInstances()));
-        return chosen;
-    }
-
-    private List<ServiceInstance> allInstances() {
-        return service.balancer().offer(CandidateSubset.ALL, System.nanoTime());
+        return service.balancer().pick(left, attempt.tried, System.nanoTime());
     }
 
     /**
@@ -208,7 +150,7 @@ final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
     private Mono<Optional<ServiceInstance>> pickOrWiden(Attempt attempt, List<ServiceInstance> preferred) {
         var picked = service.balancer().pickIfHealthy(preferred, attempt.tried, System.nanoTime());
         if (picked.isPresent()) {
-            return Mono.just(picked.map(it -> remember(attempt, it, preferred)));
+            return Mono.just(picked);
         }
         return ifWider(attempt, CandidateSubset.CONNECTABLE, CandidateSubset.PREFERRED)
                 .filter(left -> !left.isEmpty())

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
-import io.gossipdiscovery.spring.internal.lane.Lanes;
 import java.lang.reflect.Method;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -35,7 +34,7 @@ public final class LoadBalancerPostProcessor implements BeanPostProcessor {
         if (!(bean instanceof RoundRobinLoadBalancer) || !isSpringsDefault(name)) {
             return bean;
         }
-        return new Replacement(
+        return new RoundRobinLoadBalancer(
                 new ObjectProvider<>() {
                     @Override
                     public ServiceInstanceListSupplier getObject() {
@@ -43,15 +42,6 @@ public final class LoadBalancerPostProcessor implements BeanPostProcessor {
                     }
                 },
                 service);
-    }
-
-    /**
-     * Has a class of its own, which tells it apart from a balancer that the application defines.
-     */
-    static class Replacement extends RoundRobinLoadBalancer {
-        Replacement(ObjectProvider<ServiceInstanceListSupplier> supplier, String service) {
-            super(supplier, service);
-        }
     }
 
     private boolean isSpringsDefault(String name) {
@@ -69,7 +59,6 @@ public final class LoadBalancerPostProcessor implements BeanPostProcessor {
                 beans.getBean(ServiceBalancer.class),
                 beans.getBean(InstanceLookup.class),
                 beans.getBean(CallReporter.class),
-                beans.getBean(Lanes.class),
                 beans.getBean(LoadBalancerZoneConfig.class));
     }
 }

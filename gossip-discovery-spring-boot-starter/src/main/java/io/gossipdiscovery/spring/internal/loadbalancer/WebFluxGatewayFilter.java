@@ -17,15 +17,9 @@ import reactor.core.publisher.Mono;
 
 /**
  * A filter for Spring Cloud Gateway on WebFlux. It tells the load balancer when a call is
- * cancelled, and writes the {@link CallHeaders} of the gateway's outgoing requests.
+ * cancelled, and writes the {@link FailoverHeader} of the gateway's outgoing requests.
  */
 public final class WebFluxGatewayFilter implements GlobalFilter, HttpHeadersFilter, Ordered {
-
-    private final CallHeaders writer;
-
-    public WebFluxGatewayFilter(CallHeaders writer) {
-        this.writer = writer;
-    }
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
@@ -72,7 +66,7 @@ public final class WebFluxGatewayFilter implements GlobalFilter, HttpHeadersFilt
 
     @Override
     public HttpHeaders filter(HttpHeaders headers, ServerWebExchange exchange) {
-        return writer.ofGateway(headers, exchange.getAttributes());
+        return FailoverHeader.forGateway(headers, exchange.getAttributes());
     }
 
     /** Runs directly after the load balancer. */

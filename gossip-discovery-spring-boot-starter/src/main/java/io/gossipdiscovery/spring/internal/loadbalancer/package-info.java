@@ -8,10 +8,7 @@
  *       results.
  *   <li>{@code CallReporter} records the start and the outcome of each call. It confirms connection
  *       failures with {@code ConnectionCheck}, and logs events through {@code BalancerNodeAdapter}.
- *   <li>The {@code Retrying} classes retry safe requests as {@code Retry} allows, using {@code
- *       ClientRetry} for HTTP clients and {@code GatewayAttempts} for gateways.
- *   <li>{@code CallHeaders} keeps calls from looping between sites, and passes on the headers of
- *       lanes.
+ *   <li>{@code FailoverHeader} keeps calls from looping between sites.
  * </ul>
  */
 @NullMarked

@@ -20,7 +20,6 @@ public final class FrozenSwitches implements BeanFactoryPostProcessor {
     private static final List<String> SWITCHES = List.of(
             PREFIX + ".enabled",
             PREFIX + ".registration.enabled",
-            PREFIX + ".load-balancer.retry",
             "spring.cloud.discovery.enabled",
             "spring.cloud.service-registry.enabled",
             "spring.cloud.service-registry.auto-registration.enabled");

@@ -232,10 +232,6 @@ public record GossipDiscoveryProperties(
      * @param ejectionTime Longest time for which the load balancer ignores an instance to which it
      *     cannot connect. The instance returns earlier as soon as a check connects. 0 turns this
      *     off.
-     * @param retry Whether a GET, HEAD or OPTIONS request is sent to another instance, once, if the
-     *     connection failed or broke, or if the request timed out at an instance that gossip
-     *     suspects or has removed. Defaults to true, unless spring.cloud.loadbalancer.retry.enabled
-     *     is false.
      * @param choice How an instance is chosen within a priority. 'adaptive' is round robin in which
      *     calls move from a failing or overloaded instance to a better one. 'round-robin' never
      *     does that. A balancer that the application defines is used in both cases.
@@ -245,7 +241,6 @@ public record GossipDiscoveryProperties(
      */
     public record LoadBalancer(
             @DefaultValue("5m") Duration ejectionTime,
-            @Nullable Boolean retry,
             @DefaultValue("adaptive") Choice choice,
             @Nullable String fallback) {}
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.spring.Applications;
-import io.gossipdiscovery.spring.internal.lane.Lanes;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -91,7 +90,6 @@ class SwitchedOffTest {
                 .hasSizeGreaterThanOrEqualTo(6)
                 .allSatisfy(it ->
                         assertThat(off.getBeanNamesForType(it)).as("%s", it).isNotEmpty());
-        assertThat(off.getBeanNamesForType(Lanes.class)).isEmpty();
         assertThat(off.getBean(GossipNode.class).running()).isEmpty();
         GossipDiscovery alone = off.getBean(GossipNode.class).discovery();
 

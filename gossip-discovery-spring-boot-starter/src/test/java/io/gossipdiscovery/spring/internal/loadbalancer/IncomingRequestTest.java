@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring.internal.lane;
+package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,8 +9,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
+import reactor.util.context.Context;
 
-class IncomingHeadersTest {
+class IncomingRequestTest {
     @AfterEach
     void forgetRequest() {
         RequestContextHolder.resetRequestAttributes();
@@ -31,6 +32,6 @@ class IncomingHeadersTest {
         };
         RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(ended));
 
-        assertThat(IncomingHeaders.current()).isSameAs(IncomingHeaders.NONE);
+        assertThat(IncomingRequest.isFailoverOf("orders", Context.empty())).isFalse();
     }
 }
