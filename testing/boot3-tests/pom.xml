@@ -20,11 +20,11 @@
         <spring-cloud.version>${boot3.spring-cloud.version}</spring-cloud.version>
         <boot3.original>${project.basedir}/../integration-tests</boot3.original>
         <!-- Both gateways, each HTTP client, the bus, Devtools, and the modules that serve both versions of Spring Boot. -->
-        <boot3.included>**/GatewayTest.java,**/GatewayRestartTest.java,**/RetryTest.java,**/ExhaustiveRetryTest.java,**/RetryRoutingTest.java,**/RoutingRules.java,**/BusTest.java,**/DevtoolsTest.java,
+        <boot3.included>**/GatewayTest.java,**/GatewayRestartTest.java,**/ConnectionFaultsTest.java,**/RetryRecipesTest.java,**/SameRequestsTest.java,**/BusTest.java,**/DevtoolsTest.java,
             **/Applications.java,**/Backend.java,**/BootLine.java,**/CallerApplications.java,**/Callers.java,**/Certificate.java,**/Http.java,
             **/RestartingApplication.java,**/ShopApplication.java,**/ImpostorTest.java,**/OutlierInstanceTest.java,**/OwnRulesTest.java,
             **/AdminServerTest.java,**/SitesBesideRegistryTest.java,**/Sites.java,**/GatewaySignalsTest.java,**/IngressLoopTest.java,**/ChecklistTest.java,
-            **/ServedRequestsTest.java,**/TimeoutRetryTest.java,**/LostInstanceTest.java,**/StoreProcess.java,
+            **/ServedRequestsTest.java,**/LostInstanceTest.java,**/StoreProcess.java,
             **/GuidePropertiesTest.java,**/PriceChanged.java,test/resources/**</boot3.included>
     </properties>
 
@@ -219,8 +219,6 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <forkCount>2</forkCount>
-                    <!-- RetryTest takes longest. It starts early in this order, so the other JVM does not wait for it at the end. -->
-                    <runOrder>reversealphabetical</runOrder>
                     <!-- Spring Boot's test support loads Mockito's agent. With class data sharing, the JVM warns about that. -->
                     <argLine>${test.jvm} -Xshare:off</argLine>
                     <systemPropertyVariables>

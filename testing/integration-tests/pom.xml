@@ -184,8 +184,6 @@
                 <configuration>
                     <skipTests>${suite.skipTests}</skipTests>
                     <forkCount>2</forkCount>
-                    <!-- RetryTest takes longest. It starts early in this order, so the other JVM does not wait for it at the end. -->
-                    <runOrder>reversealphabetical</runOrder>
                     <systemPropertyVariables>
                         <!-- No name server is asked, also not for the names that must be unknown. -->
                         <jdk.net.hosts.file>${project.basedir}/src/test/resources/hosts</jdk.net.hosts.file>

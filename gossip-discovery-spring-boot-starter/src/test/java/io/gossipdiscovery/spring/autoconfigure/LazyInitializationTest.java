@@ -32,11 +32,11 @@ class LazyInitializationTest {
             "gossip.endpoint",
             "gossip.propertiesRefreshListener",
             "gossipReactiveDiscoveryClient",
-            "gossip.retryingFeignCapability",
+            "gossip.feignFailoverHeader",
             "gossip.webFluxGatewayFilter",
             "gossip.feignHeaders",
             "gossip.webClientHeaders",
-            "gossip.retryingWebClientFilter");
+            "gossip.webClientFilter");
 
     private final Applications applications = new Applications();
 

@@ -42,7 +42,6 @@ class SwitchedOffSampleIT {
         "gossip.discovery.enabled, false, is false",
         "spring.cloud.discovery.enabled, false, is false",
         "gossip.discovery.registration.enabled, false, is false",
-        "gossip.discovery.load-balancer.retry, false, is false",
         "gossip.discovery.join.ready-seeds, 127.0.0.1:1, is set"
     })
     void aSwitchThatAotHasFrozenStopsTheStart(String property, String value, String fact) {

@@ -35,7 +35,6 @@ class FromEurekaGuideIT extends GuideWalkthrough {
             eureka.instance.prefer-ip-address: true
             spring.cloud.loadbalancer.cache.ttl: 500ms
             spring.cloud.loadbalancer.retry.enabled: false
-            gossip.discovery.load-balancer.retry: true
             """;
 
     FromEurekaGuideIT() {

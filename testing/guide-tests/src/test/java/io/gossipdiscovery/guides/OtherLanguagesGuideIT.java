@@ -86,8 +86,7 @@ class OtherLanguagesGuideIT extends GuideWalkthrough {
                 + "wait $program || echo \"The program ended with $?\"");
         laptop.start("cd stays\n" + withOtherPorts(start) + "wait");
         // Without retries, each call that reaches a stopped program fails.
-        Server shop = laptop.startApplication(
-                "shop", Set.of(STARTER), "calls: orders", "gossip.discovery.load-balancer.retry: false");
+        Server shop = laptop.startApplication("shop", Set.of(STARTER), "calls: orders");
         shop.awaitAnswersFrom("stops", "stays");
 
         laptop.run("echo > stop");

@@ -26,7 +26,6 @@ final class Applications implements AutoCloseable {
             "gossip.discovery.enabled=true",
             "spring.cloud.gateway.server.webflux.enabled=false",
             "spring.cloud.loadbalancer.retry.enabled=false",
-            "gossip.discovery.load-balancer.retry=true",
             "spring.main.banner-mode=off",
             "logging.level.root=warn");
 

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ServerSocketFactory;
 
@@ -31,25 +30,23 @@ final class Backend implements AutoCloseable {
     /** Counts the clients that began with TLS, although this server has none. */
     final AtomicInteger handshakes = new AtomicInteger();
 
-    private final ServerSocketFactory sockets;
-    private volatile ServerSocket server;
+    private final ServerSocket server;
     private final Socket refusing = new Socket();
     private final List<Socket> connections = new CopyOnWriteArrayList<>();
     private final List<Socket> hanging = new CopyOnWriteArrayList<>();
     private volatile String status = "200 OK";
-    private volatile boolean dies;
-    private volatile String lastWords;
-    private final AtomicBoolean hangsUpOnce = new AtomicBoolean();
+    private volatile boolean hangsUp;
     private volatile boolean hangs;
-    private volatile Thread acceptor;
+    private final Thread acceptor;
 
     /** A request. Its headers are sorted and in lower case. */
     record Arrival(String line, List<String> headers, String body) {}
 
     private Backend(ServerSocketFactory sockets) throws IOException {
-        this.sockets = sockets;
         refusing.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        server = listen(0);
+        server = sockets.createServerSocket(0, 0, InetAddress.getLoopbackAddress());
+        acceptor = new Thread(() -> accept(server));
+        acceptor.start();
     }
 
     static Backend plain() throws IOException {
@@ -78,14 +75,9 @@ final class Backend implements AutoCloseable {
         this.status = status;
     }
 
-    /** Closes each connection after its request has arrived, and after sending this text. */
-    void hangUpAfter(String text) {
-        lastWords = text;
-    }
-
-    /** Closes the connection of the next request, as if it had died while it was idle. */
-    void hangUpOnce() {
-        hangsUpOnce.set(true);
+    /** Sets whether each connection is closed after its request has arrived, without an answer. */
+    void hangUp(boolean hangsUp) {
+        this.hangsUp = hangsUp;
     }
 
     void neverAnswer() {
@@ -101,32 +93,9 @@ final class Backend implements AutoCloseable {
         hanging.clear();
     }
 
-    /** Closes all sockets after the next request has arrived, without an answer. */
-    void dieBeforeTheAnswer() {
-        dies = true;
-    }
-
-    /** Listens on the same port again, if it has died. */
-    void restart() throws IOException {
-        if (server.isClosed()) {
-            server = listen(port());
-        }
-    }
-
     @Override
     public void close() throws IOException {
         refusing.close();
-        die();
-    }
-
-    private ServerSocket listen(int port) throws IOException {
-        ServerSocket socket = sockets.createServerSocket(port, 0, InetAddress.getLoopbackAddress());
-        acceptor = new Thread(() -> accept(socket));
-        acceptor.start();
-        return socket;
-    }
-
-    private void die() throws IOException {
         server.close();
         try {
             acceptor.join(); // until then, the port still accepts connections
@@ -161,17 +130,10 @@ final class Backend implements AutoCloseable {
                     return;
                 }
                 Arrival arrival = read((char) first + line(in), in);
-                if (hangsUpOnce.getAndSet(false)) {
-                    return;
-                }
                 boolean waits = hangs && hanging.add(connection);
                 arrivals.add(arrival);
-                if (lastWords != null) {
-                    connection.getOutputStream().write(lastWords.getBytes(ISO_8859_1));
+                if (hangsUp) {
                     return;
-                }
-                if (dies) {
-                    die();
                 }
                 if (!waits) {
                     answer(connection, status);

@@ -4,15 +4,19 @@ import static io.gossipdiscovery.integration.Callers.SERVICE;
 
 import io.netty.resolver.DefaultAddressResolverGroup;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslBundleRegistrar;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.gateway.config.HttpClientCustomizer;
-import org.springframework.cloud.gateway.filter.GatewayFilter;
-import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.cloud.gateway.filter.factory.rewrite.RewriteFunction;
 import org.springframework.cloud.gateway.route.RouteLocator;
 import org.springframework.cloud.gateway.route.builder.RouteLocatorBuilder;
@@ -25,7 +29,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Primary;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.client.ClientHttpRequestFactory;
+import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestTemplate;
 import org.springframework.web.reactive.function.client.WebClient;
@@ -49,8 +56,8 @@ final class CallerApplications {
     @EnableAutoConfiguration
     static class Common {
         @Bean
-        AtomicInteger filterRuns() {
-            return new AtomicInteger();
+        AttemptCounter attemptCounter() {
+            return new AttemptCounter();
         }
 
         @Bean
@@ -93,28 +100,25 @@ final class CallerApplications {
         }
 
         @Bean
-        RouterFunction<ServerResponse> routeWithRetryFilter() {
-            return GatewayRouterFunctions.route("retry")
-                    .route(RequestPredicates.path("/retry"), HandlerFunctions.http())
-                    .filter(RetryFilterFunctions.retry(2))
-                    .filter(LoadBalancerFilterFunctions.lb(SERVICE))
+        @Order(0) // before the route for the other methods
+        RouterFunction<ServerResponse> stockReads() {
+            return GatewayRouterFunctions.route("stock-reads")
+                    .GET("/stock/**", HandlerFunctions.http())
+                    .filter(RetryFilterFunctions.retry(retry -> retry.setRetries(2)
+                            .setSeries(Set.of())
+                            .setExceptions(Set.of(ResourceAccessException.class))))
+                    .filter(LoadBalancerFilterFunctions.lb("store"))
                     .build();
         }
 
         @Bean
-        RouterFunction<ServerResponse> routes(AtomicInteger runs) {
-            Function<ServerRequest, ServerRequest> count = request -> {
-                runs.incrementAndGet();
-                return request;
-            };
+        RouterFunction<ServerResponse> routes() {
             Function<ServerRequest, ServerRequest> modify = BeforeFilterFunctions.modifyRequestBody(
                     String.class, String.class, null, (request, body) -> body.replace("0", "zero"));
             return GatewayRouterFunctions.route(SERVICE)
-                    .route(RequestPredicates.path("/http/**"), HandlerFunctions.http())
-                    .before(count)
+                    .route(RequestPredicates.path("/{route:http|stock}/**"), HandlerFunctions.http())
                     .before(it -> it.path().endsWith("/modify") ? modify.apply(it) : it)
                     .filter(LoadBalancerFilterFunctions.lb(SERVICE))
-                    .before(count)
                     .build();
         }
     }
@@ -123,35 +127,55 @@ final class CallerApplications {
     @Import(Common.class)
     static class Reactive {
         @Bean
-        RouteLocator routes(RouteLocatorBuilder builder, AtomicInteger runs) {
-            GatewayFilter count = lastFilter(runs)::filter;
+        RouteLocator stockReads(RouteLocatorBuilder builder) {
+            return builder.routes()
+                    .route(
+                            "stock-reads",
+                            route -> route.order(-1) // before the route for the other methods
+                                    .path("/stock/**")
+                                    .and()
+                                    .method(HttpMethod.GET)
+                                    .filters(filters -> filters.retry(
+                                            retry -> retry.setRetries(1).setSeries()))
+                                    .uri("lb://store"))
+                    .build();
+        }
+
+        @Bean
+        RouteLocator routes(RouteLocatorBuilder builder) {
             RewriteFunction<String, String> modify =
                     (exchange, body) -> Mono.justOrEmpty(body).map(text -> text + "!");
             RouteLocatorBuilder.Builder routes = builder.routes();
             Map.of("/http", "lb://" + SERVICE, "/https", "lb:https://" + SERVICE, "/wss", "lb:wss://" + SERVICE)
                     .forEach((path, uri) -> {
-                        routes.route(
-                                r -> r.path(path).filters(f -> f.filter(count)).uri(uri));
+                        routes.route(r -> r.path(path).uri(uri));
                         routes.route(r -> r.path(path + "/modify")
-                                .filters(f -> f.filter(count).modifyRequestBody(String.class, String.class, modify))
+                                .filters(f -> f.modifyRequestBody(String.class, String.class, modify))
                                 .uri(uri));
                     });
-            routes.route(r -> r.path("/retry").filters(f -> f.retry(2)).uri("lb://" + SERVICE));
+            routes.route(r -> r.path("/stock/**").uri("lb://" + SERVICE));
             return routes.build();
-        }
-
-        /** Has no order, so it runs after the load balancer. */
-        @Bean
-        GlobalFilter lastFilter(AtomicInteger runs) {
-            return (exchange, chain) -> {
-                runs.incrementAndGet();
-                return chain.filter(exchange);
-            };
         }
 
         @Bean
         HttpClientCustomizer hostsFile() {
             return CallerApplications::withHostsFile;
         }
+    }
+
+    /** Counts the attempts to send a request, including those that never arrive. */
+    static final class AttemptCounter implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
+        final AtomicInteger attempts = new AtomicInteger();
+
+        @Override
+        public void onStart(Request<Object> request) {}
+
+        @Override
+        public void onStartRequest(Request<Object> request, Response<ServiceInstance> chosen) {
+            attempts.incrementAndGet();
+        }
+
+        @Override
+        public void onComplete(CompletionContext<Object, ServiceInstance, Object> completion) {}
     }
 }

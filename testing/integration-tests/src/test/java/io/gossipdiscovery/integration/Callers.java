@@ -1,8 +1,8 @@
 package io.gossipdiscovery.integration;
 
 import static io.gossipdiscovery.integration.Http.LIMIT;
+import static org.awaitility.Awaitility.await;
 
-import feign.Capability;
 import feign.Client;
 import feign.Request;
 import feign.Response;
@@ -10,6 +10,7 @@ import feign.hc5.ApacheHttp5Client;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.integration.CallerApplications.Reactive;
 import io.gossipdiscovery.integration.CallerApplications.Servlet;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
@@ -34,7 +35,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.ClientHttpRequestInterceptor;
-import org.springframework.http.client.InterceptingClientHttpRequestFactory;
 import org.springframework.http.client.reactive.ClientHttpConnector;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestTemplate;
@@ -49,12 +49,11 @@ import reactor.core.publisher.Mono;
 final class Callers implements AutoCloseable {
     static final String SERVICE = "store";
 
-    /** Changes the request in place, so that a second run on the same request would show. */
-    private static final ClientHttpRequestInterceptor INTERCEPTOR = (request, body, next) -> {
-        request.getHeaders().add("Accept", "text/x-added");
-        if (request.getAttributes().put("signed", true) == null) {
-            request.getHeaders().add("X-Signature", "signed");
-        }
+    /** Each client copies this value into the header {@code X-Tenant}, as applications do with their context. */
+    static final ThreadLocal<String> TENANT = new InheritableThreadLocal<>();
+
+    private static final ClientHttpRequestInterceptor TENANT_INTERCEPTOR = (request, body, next) -> {
+        request.getHeaders().set("X-Tenant", tenant());
         return next.execute(request, body);
     };
 
@@ -92,11 +91,6 @@ final class Callers implements AutoCloseable {
                     .ifPresent(it -> it.useOther(
                             List.of(), application.getBean(GossipNode.class).catalog()));
         }
-
-        /** Returns how often the two filters of a gateway have run since the last time. */
-        int takeFilterRuns() {
-            return application.getBean(AtomicInteger.class).getAndSet(0);
-        }
     }
 
     Callers(String... properties) {
@@ -131,6 +125,26 @@ final class Callers implements AutoCloseable {
                 .toList();
     }
 
+    /** Replaces the instances of the service in both applications. */
+    void register(int... ports) {
+        List<Instance> instances = IntStream.range(0, ports.length)
+                .mapToObj(i -> Instance.of(SERVICE, "store-" + i, "127.0.0.1", ports[i]))
+                .toList();
+        for (GossipDiscovery node : nodes()) {
+            instances.forEach(node::register);
+            await().atMost(LIMIT).until(() -> node.select(SERVICE).instances().containsAll(instances));
+        }
+    }
+
+    /** Returns the number of attempts to send a request since this method was last called. */
+    int takeAttempts() {
+        return Stream.of(servlet, reactive)
+                .mapToInt(it -> it.getBean(CallerApplications.AttemptCounter.class)
+                        .attempts
+                        .getAndSet(0))
+                .sum();
+    }
+
     @Override
     public void close() {
         servletCluster.close();
@@ -157,7 +171,6 @@ final class Callers implements AutoCloseable {
                 .build(ClientSettings.BLOCKING.withTimeouts(connectTimeout, readTimeout));
         addRestClient("RestTemplate", restTemplate(jdk));
         addMvcGateway("that modifies the body", "/modify", jdk);
-        addMvcGateway("with an interceptor", "", new InterceptingClientHttpRequestFactory(jdk, List.of(INTERCEPTOR)));
     }
 
     /** Returns a client with the interceptors that Spring Cloud has given to the template. */
@@ -169,7 +182,7 @@ final class Callers implements AutoCloseable {
     }
 
     private void addRestClient(String name, RestClient.Builder builder) {
-        RestClient client = builder.requestInterceptor(INTERCEPTOR).build();
+        RestClient client = builder.requestInterceptor(TENANT_INTERCEPTOR).build();
         Send send = (scheme, method, body) -> exchange(client, url(scheme), method, body);
         byName.put(name, new Caller(servlet, send));
     }
@@ -193,7 +206,7 @@ final class Callers implements AutoCloseable {
                 .build();
         Send send = (scheme, method, body) -> {
             WebClient.RequestBodySpec request =
-                    client.method(HttpMethod.valueOf(method)).uri(url(scheme));
+                    client.method(HttpMethod.valueOf(method)).uri(url(scheme)).header("X-Tenant", tenant());
             if (!body.isEmpty()) { // a stream, which can be read once
                 request.body(Flux.fromStream(Stream.of(body)), String.class);
             }
@@ -210,24 +223,20 @@ final class Callers implements AutoCloseable {
         LoadBalancerClientFactory factory = servlet.getBean(LoadBalancerClientFactory.class);
         // Spring Cloud OpenFeign chooses its client by this setting.
         boolean hasRetry =
-                servlet.getEnvironment().getRequiredProperty("spring.cloud.loadbalancer.retry.enabled", Boolean.class);
+                servlet.getEnvironment().getProperty("spring.cloud.loadbalancer.retry.enabled", Boolean.class, true);
         LoadBalancedRetryFactory retry = hasRetry ? servlet.getBean(LoadBalancedRetryFactory.class) : null;
         List<LoadBalancerFeignRequestTransformer> transformers = servlet.getBeanProvider(
                         LoadBalancerFeignRequestTransformer.class)
                 .orderedStream()
                 .toList();
-        Client balanced = retry == null
+        Client client = retry == null
                 ? new FeignBlockingLoadBalancerClient(library, balancer, factory, transformers)
                 : new RetryableFeignBlockingLoadBalancerClient(library, balancer, retry, factory, transformers);
-        for (Capability capability : servlet.getBeansOfType(Capability.class).values()) {
-            balanced = capability.enrich(balanced);
-        }
-        Client client = balanced;
         Send send = (scheme, method, body) -> {
             Request request = Request.create(
                     Request.HttpMethod.valueOf(method),
                     url(scheme),
-                    Map.of("Content-Type", List.of("text/plain")),
+                    Map.of("Content-Type", List.of("text/plain"), "X-Tenant", List.of(tenant())),
                     body.isEmpty() ? null : body.getBytes(StandardCharsets.UTF_8),
                     StandardCharsets.UTF_8,
                     null);
@@ -247,7 +256,8 @@ final class Callers implements AutoCloseable {
 
     private void addGateway(String name, ConfigurableApplicationContext gateway, String path, String query) {
         String port = Applications.port(gateway);
-        Send send = (scheme, method, body) -> Http.send(port, "/" + scheme + path + "?" + query, method, body);
+        Send send =
+                (scheme, method, body) -> Http.send(port, "/" + scheme + path + "?" + query, method, body, tenant());
         byName.put(name, new Caller(gateway, send));
     }
 
@@ -262,5 +272,9 @@ final class Callers implements AutoCloseable {
 
     private static String url(String scheme) {
         return scheme + "://" + SERVICE + "/pay?item=1";
+    }
+
+    private static String tenant() {
+        return String.valueOf(TENANT.get());
     }
 }

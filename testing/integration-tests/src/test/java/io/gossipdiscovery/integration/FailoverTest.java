@@ -41,7 +41,7 @@ class FailoverTest {
 
     @ParameterizedTest
     @MethodSource("clients")
-    void onlyASafeOrUnsentRequestGetsARetryInTheOtherSite(String client) throws IOException {
+    void afterOneFailedCallTheOtherSiteTakesOver(String client) throws IOException {
         Callers.Caller caller = callers.byName.get(client);
         GossipDiscovery node = caller.application().getBean(GossipNode.class).discovery();
         try (Backend near = Backend.plain();
@@ -55,17 +55,11 @@ class FailoverTest {
                             ExternalState.ELSEWHERE);
 
             use(node, near.refusingPort());
-            boolean knowsItIsUnsent = client.startsWith("WebFlux gateway");
-            List<Boolean> posts = callUntilEjected(caller, "POST", near.refusingPort());
-            assertThat(posts).filteredOn(succeeded -> !succeeded).hasSize(knowsItIsUnsent ? 0 : 1);
-            assertThat(far.arrivals).hasSize(posts.size() - (knowsItIsUnsent ? 0 : 1));
-            far.arrivals.clear();
-
-            use(node, near.refusingPort());
-            List<Boolean> gets = callUntilEjected(caller, "GET", near.refusingPort());
-            assertThat(gets).containsOnly(true);
+            List<Boolean> posts = callUntilEjected(caller, near.refusingPort());
+            assertThat(posts).filteredOn(succeeded -> !succeeded).hasSize(1);
+            assertThat(far.arrivals).hasSize(posts.size() - 1);
             assertThat(caller.succeeds("http", "POST", "pay")).isTrue();
-            assertThat(far.arrivals).hasSize(gets.size() + 1);
+            assertThat(far.arrivals).hasSize(posts.size());
 
             use(node, near.port());
             until(() -> caller.succeeds("http", "GET", "") && !near.arrivals.isEmpty());
@@ -75,11 +69,11 @@ class FailoverTest {
     /**
      * After a failover, calls return gradually, so it takes several to reach the local instance.
      */
-    private static List<Boolean> callUntilEjected(Callers.Caller caller, String method, int port) {
+    private static List<Boolean> callUntilEjected(Callers.Caller caller, int port) {
         ApplicationRouting routing = caller.application().getBean(ApplicationRouting.class);
         List<Boolean> results = new ArrayList<>();
         until(() -> {
-            results.add(caller.succeeds("http", method, method.equals("GET") ? "" : "pay"));
+            results.add(caller.succeeds("http", "POST", "pay"));
             return routing.balancer(Callers.SERVICE)
                     .orElseThrow()
                     .balancer()

@@ -8,8 +8,6 @@ import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.micrometer.observation.Observation;
-import io.micrometer.observation.ObservationHandler;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -18,9 +16,6 @@ import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -29,7 +24,6 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
-import org.springframework.cloud.gateway.filter.headers.observation.GatewayContext;
 import org.springframework.cloud.gateway.route.RouteLocator;
 import org.springframework.cloud.gateway.route.builder.RouteLocatorBuilder;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
@@ -40,7 +34,7 @@ import org.springframework.http.HttpStatus;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** What the load balancer learns from the WebFlux gateway, and what a retry leaves behind. */
+/** What the load balancer learns from the WebFlux gateway. */
 @TestInstance(Lifecycle.PER_CLASS)
 class GatewaySignalsTest {
     private final Applications applications = new Applications();
@@ -83,21 +77,6 @@ class GatewaySignalsTest {
                 .until(
                         () -> balancer.snapshot(System.nanoTime()).ejections(),
                         it -> it.containsKey(new Target("127.0.0.1", refusing)));
-    }
-
-    @Test
-    void aRetryClosesTheObservationOfTheFirst() throws Exception {
-        register("traced", backend().refusingPort(), backend().port());
-        Observations observations = gateway.getBean(Observations.class);
-
-        for (int i = 0; i < 2; i++) {
-            assertThat(Http.get(Applications.port(gateway), "/traced").statusCode())
-                    .isEqualTo(200);
-        }
-
-        assertThat(observations.open)
-                .noneMatch(it -> it.getRequest().getPath().value().equals("/traced"));
-        assertThat(observations.failed).hasValue(1);
     }
 
     /**
@@ -154,37 +133,9 @@ class GatewaySignalsTest {
         await().atMost(LIMIT).until(() -> node.catalog().all(service).size() == ports.length);
     }
 
-    static final class Observations implements ObservationHandler<GatewayContext> {
-        final Set<GatewayContext> open = ConcurrentHashMap.newKeySet();
-        final AtomicInteger failed = new AtomicInteger();
-
-        @Override
-        public boolean supportsContext(Observation.Context context) {
-            return context instanceof GatewayContext;
-        }
-
-        @Override
-        public void onStart(GatewayContext context) {
-            open.add(context);
-        }
-
-        @Override
-        public void onStop(GatewayContext context) {
-            open.remove(context);
-            if (context.getError() != null
-                    && context.getRequest().getPath().value().equals("/traced")) {
-                failed.incrementAndGet();
-            }
-        }
-    }
-
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     static class Gateway {
-        @Bean
-        Observations observations() {
-            return new Observations();
-        }
 
         @Bean
         RouteLocator routes(RouteLocatorBuilder builder, LoadBalancerClientFactory balancers) {
@@ -195,7 +146,6 @@ class GatewaySignalsTest {
                     .route(r -> r.path("/chat").uri("lb:ws://chat"))
                     .route(r ->
                             r.path("/uploads").metadata("response-timeout", 200).uri("lb://uploads"))
-                    .route(r -> r.path("/traced").uri("lb://traced"))
                     .route(r -> r.path("/retried")
                             .filters(f -> f.retry(it -> it.setRetries(2).setStatuses(HttpStatus.NOT_FOUND))
                                     .filter((exchange, chain) -> twoOtherRequests.then(chain.filter(exchange))))

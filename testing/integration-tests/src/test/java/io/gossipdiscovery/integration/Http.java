@@ -38,10 +38,12 @@ final class Http {
     }
 
     /** Returns the status of the response. An empty body means none. */
-    static int send(String port, String path, String method, String body) throws IOException, InterruptedException {
+    static int send(String port, String path, String method, String body, String tenant)
+            throws IOException, InterruptedException {
         HttpRequest request = request(port, path)
                 .version(HttpClient.Version.HTTP_1_1)
                 .header("Content-Type", "text/plain")
+                .header("X-Tenant", tenant)
                 .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
                 .build();
         return CLIENT.send(request, BodyHandlers.discarding()).statusCode();

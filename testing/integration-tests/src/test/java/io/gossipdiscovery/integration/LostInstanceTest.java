@@ -57,7 +57,7 @@ class LostInstanceTest {
     }
 
     @Test
-    void noGetFailsAndNoPostRunsTwice() {
+    void callsFailOnlyUntilGossipHasNoticedAndNoPostRunsTwice() {
         assumeTrue(
                 List.of("unshare", "ip", "nft").stream()
                         .allMatch(it -> ChildProcess.find(it).isPresent()),
@@ -128,10 +128,15 @@ class LostInstanceTest {
                     case CUT_OFF -> cutOff(host);
                 }
                 CompletableFuture.allOf(running, callWithEach()).join();
+                for (GossipDiscovery node : callers.nodes()) {
+                    await().atMost(LIMIT)
+                            .until(() -> node.select(SERVICE).instances().size() == 2);
+                }
+                System.out.println(fault + ": " + failures.size() + " calls failed");
+                failures.clear();
                 callWithEach().join();
             }
-            System.out.println(fault + ": " + failures.size() + " calls failed: " + failures);
-            assertThat(failures).noneMatch(it -> it.startsWith("GET"));
+            assertThat(failures).isEmpty();
             assertThat(posts).isNotEmpty().doesNotHaveDuplicates();
         }
 
@@ -142,7 +147,6 @@ class LostInstanceTest {
         private void callAnUnreachablePort() {
             String host = "127.0.3.1";
             cutOff(host);
-            failures.clear();
             int port = 1;
             for (String client : callers.byName.keySet()) {
                 // Each client gets a new port, because the previous one has been ejected.
@@ -150,17 +154,16 @@ class LostInstanceTest {
                 var application = callers.byName.get(client).application();
                 var instances =
                         application.getBean(GossipNode.class).discovery().externalInstances();
-                FunctionCounter retries = application
+                FunctionCounter ejections = application
                         .getBean(MeterRegistry.class)
-                        .get("gossip.retries")
+                        .get("gossip.ejections")
                         .functionCounter();
-                double before = retries.count();
+                double before = ejections.count();
 
                 instances.register(unreachable, ExternalState.ELSEWHERE);
                 await(client).atMost(LIMIT).until(() -> {
                     call(client, "GET");
-                    assertThat(failures).isEmpty();
-                    return retries.count() > before;
+                    return ejections.count() > before;
                 });
                 instances.deregister(unreachable.key());
             }

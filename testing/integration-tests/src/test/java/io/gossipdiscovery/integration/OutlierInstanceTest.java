@@ -121,16 +121,6 @@ class OutlierInstanceTest {
         assertThat(sick.arrivals).isNotEmpty();
     }
 
-    @ParameterizedTest
-    @MethodSource("clients")
-    void theRetryStillAvoidsAnInstanceThatRefuses(String client) {
-        Caller caller = register(client, sick.refusingPort());
-
-        for (int i = 0; i < 4; i++) {
-            assertThat(caller.succeeds("http", "GET", "")).isTrue();
-        }
-    }
-
     /**
      * A pause of this JVM can make the healthy instance look too busy to take over, and only
      * further successes change that. No real calls run during this wait, so a long wait reports

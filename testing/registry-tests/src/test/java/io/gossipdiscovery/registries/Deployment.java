@@ -62,7 +62,6 @@ final class Deployment implements AutoCloseable {
                 "eureka.client.registry-fetch-interval-seconds=86400",
                 "management.endpoints.web.exposure.include=serviceregistry",
                 "spring.cloud.loadbalancer.cache.enabled=false",
-                "gossip.discovery.load-balancer.retry=false",
                 "gossip.discovery.shutdown.drain=0s");
         ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
                 .registerShutdownHook(false)

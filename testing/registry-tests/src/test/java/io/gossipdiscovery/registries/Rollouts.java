@@ -103,11 +103,7 @@ abstract class Rollouts {
         ConfigurableApplicationContext stays = instance(old);
         ConfigurableApplicationContext stops = instance(both);
         ConfigurableApplicationContext crashes = instance(both);
-        String[] settings = {
-            LONG_CACHE,
-            "spring.cloud.discovery.reactive.enabled=" + isReactive,
-            "gossip.discovery.load-balancer.retry=false"
-        };
+        String[] settings = {LONG_CACHE, "spring.cloud.discovery.reactive.enabled=" + isReactive};
         ConfigurableApplicationContext before = caller(old, settings);
         ConfigurableApplicationContext after = caller(both, settings);
         for (ConfigurableApplicationContext caller : List.of(before, after)) {

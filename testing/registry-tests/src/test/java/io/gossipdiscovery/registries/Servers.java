@@ -40,7 +40,6 @@ final class Servers implements AutoCloseable {
             "spring.cloud.consul.discovery.enabled=false",
             "spring.cloud.config.enabled=false",
             "spring.cloud.loadbalancer.retry.enabled=false",
-            "gossip.discovery.load-balancer.retry=true",
             "spring.cloud.loadbalancer.cache.ttl=500ms",
             "management.endpoints.access.default=unrestricted",
             "management.endpoints.web.exposure.include=*",

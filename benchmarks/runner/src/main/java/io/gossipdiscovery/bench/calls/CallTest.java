@@ -52,8 +52,7 @@ final class CallTest implements AutoCloseable {
                 "spring.http.clients.imperative.factory=jdk",
                 "spring.http.clients.connect-timeout=1s",
                 "spring.http.clients.read-timeout=2s",
-                "spring.cloud.loadbalancer.retry.enabled=false",
-                "gossip.discovery.load-balancer.retry=true");
+                "spring.cloud.loadbalancer.retry.enabled=false");
         caller.port();
         providers.forEach(this::awaitFirstCall);
         RealCluster.pause(WARM_UP);

@@ -30,7 +30,6 @@ final class Applications implements AutoCloseable {
             "gossip.discovery.registration.enabled=false",
             "gossip.discovery.join.required=true",
             "spring.cloud.loadbalancer.retry.enabled=false",
-            "gossip.discovery.load-balancer.retry=false",
             // It needs less CPU than the JDK's HttpClient.
             "spring.http.clients.imperative.factory=simple",
             "spring.http.clients.connect-timeout=1s",

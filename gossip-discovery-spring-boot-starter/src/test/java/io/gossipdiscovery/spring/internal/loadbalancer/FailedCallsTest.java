@@ -69,10 +69,8 @@ class FailedCallsTest {
     private static final AtomicInteger SERVICES = new AtomicInteger();
 
     private static final String NO_RETRY = "spring.cloud.loadbalancer.retry.enabled=false";
-    private static final String NO_RESEND = "gossip.discovery.load-balancer.retry=false";
 
     private static ConfigurableApplicationContext once;
-    private static ConfigurableApplicationContext resending;
     private static ConfigurableApplicationContext retrying;
 
     private final String service = "cart-" + SERVICES.incrementAndGet();
@@ -80,9 +78,8 @@ class FailedCallsTest {
 
     @BeforeAll
     static void start() {
-        once = start(LONG, NO_RETRY, NO_RESEND);
-        resending = start(LONG, NO_RETRY, "gossip.discovery.load-balancer.retry=true");
-        retrying = start(LONG, NO_RESEND, "spring.cloud.loadbalancer.retry.enabled=true");
+        once = start(LONG, NO_RETRY);
+        retrying = start(LONG, "spring.cloud.loadbalancer.retry.enabled=true");
     }
 
     @AfterAll
@@ -98,22 +95,12 @@ class FailedCallsTest {
             providers.add(new Provider(service, service + i, node.cluster(), seed));
         }
         awaitListed(once, 2);
-        awaitListed(resending, 2);
         awaitListed(retrying, 2);
     }
 
     @AfterEach
     void close() {
         providers.forEach(Provider::close);
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void noCallFailsIfItsConnectionIsRefused(Caller caller) {
-        providers.get(0).stopServing();
-
-        assertThat(failedOf(resending, caller)).isZero();
-        awaitEjected(resending, 0);
     }
 
     @Test
@@ -131,9 +118,9 @@ class FailedCallsTest {
         log.addAppender(blocked);
         try {
             providers.get(0).stopServing();
-            Future<?> calls = CompletableFuture.runAsync(() -> failedOf(resending, Caller.REST_CLIENT));
+            Future<?> calls = CompletableFuture.runAsync(() -> failedOf(once, Caller.REST_CLIENT));
             await().atMost(LIMIT).until(calls::isDone);
-            awaitEjected(resending, 0);
+            awaitEjected(once, 0);
 
             HttpServer again = HttpServer.create(
                     new InetSocketAddress("127.0.0.1", providers.get(0).instance.port()), 0);
@@ -143,8 +130,7 @@ class FailedCallsTest {
             });
             again.start();
             try {
-                await().atMost(LIMIT)
-                        .until(() -> Caller.REST_CLIENT.in(resending).apply("http://" + service + "/") == null);
+                await().atMost(LIMIT).until(() -> Caller.REST_CLIENT.in(once).apply("http://" + service + "/") == null);
             } finally {
                 again.stop(0);
             }
@@ -204,8 +190,7 @@ class FailedCallsTest {
         ConfigurableApplicationContext withoutEjection = start(
                 "gossip.discovery.load-balancer.ejection-time=0",
                 "gossip.discovery.load-balancer.choice=round-robin",
-                NO_RETRY,
-                NO_RESEND);
+                NO_RETRY);
         awaitListed(withoutEjection, 2);
         warmUp(withoutEjection, Caller.REST_TEMPLATE);
 

@@ -108,7 +108,6 @@ class FallbackCallsTest {
                 "caller",
                 new Class<?>[] {Clients.class, Filter.class},
                 "gossip.discovery.load-balancer.fallback=" + fallback,
-                "gossip.discovery.load-balancer.retry=false",
                 "spring.cloud.loadbalancer.retry.enabled=false",
                 "spring.cloud.discovery.client.simple.instances.fixed[0].uri=http://127.0.0.1:" + pod.instance.port(),
                 "management.endpoints.web.exposure.include=gossip");
@@ -360,8 +359,7 @@ class FallbackCallsTest {
                 "caller",
                 new Class<?>[] {Clients.class},
                 "gossip.discovery.load-balancer.fallback=http://127.0.0.1:" + platform.instance.port(),
-                "spring.cloud.loadbalancer.retry.enabled=false",
-                "gossip.discovery.load-balancer.retry=true")) {
+                "spring.cloud.loadbalancer.retry.enabled=true")) {
             node(retrying).register(instance.withPort(1));
             ToDoubleFunction<String> count = name -> retrying.getBean(MeterRegistry.class)
                     .get(name)

@@ -62,14 +62,12 @@ class WhoGetsCallsTest {
                 "caller",
                 sources,
                 NO_RETRY,
-                "gossip.discovery.load-balancer.retry=false",
                 "gossip.discovery.load-balancer.ejection-time=10m",
                 "management.endpoints.web.exposure.include=gossip");
         withoutEjection = APPLICATIONS.start(
                 "caller",
                 sources,
-                NO_RETRY,
-                "gossip.discovery.load-balancer.retry=true",
+                "spring.cloud.loadbalancer.retry.enabled=true",
                 "gossip.discovery.load-balancer.ejection-time=0",
                 "gossip.discovery.zone=a",
                 "spring.cloud.loadbalancer.configurations=zone-preference");
@@ -153,7 +151,7 @@ class WhoGetsCallsTest {
 
     @ParameterizedTest
     @EnumSource
-    void withoutEjectionTheRetryStillGoesToAnotherInstance(Caller client) {
+    void withoutEjectionSpringsRetryStillGoesToAnotherInstance(Caller client) {
         provider("far");
         Provider near = provider("near");
         register(near, near.instance.withMetadata(Map.of("zone", "a")));

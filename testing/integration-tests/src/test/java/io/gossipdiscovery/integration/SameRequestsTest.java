@@ -1,0 +1,97 @@
+package io.gossipdiscovery.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.integration.Backend.Arrival;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Every client and both gateways send what they send with plain Spring Cloud, and exactly as often. */
+class SameRequestsTest {
+
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
+
+    private final Backend first = Backend.plain();
+    private final Backend second = Backend.plain();
+    private final List<Backend> backends = List.of(first, second);
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+
+    private final Callers ours = new Callers(Http.LIMIT, READ_TIMEOUT);
+    private final Callers control = new Callers(
+            Http.LIMIT,
+            READ_TIMEOUT,
+            "gossip.discovery.enabled=false",
+            "spring.cloud.discovery.client.simple.instances.store[0].uri=http://127.0.0.1:" + first.port(),
+            "spring.cloud.discovery.client.simple.instances.store[1].uri=http://127.0.0.1:" + second.port());
+
+    SameRequestsTest() throws IOException {}
+
+    @AfterEach
+    void close() throws IOException {
+        threads.shutdownNow();
+        ours.close();
+        control.close();
+        first.close();
+        second.close();
+    }
+
+    @Test
+    void noFaultMakesARequestRunMoreOftenThanWithPlainSpringCloud() throws IOException {
+        ours.register(first.port(), second.port());
+        backends.forEach(it -> it.hangUp(true));
+        // Load the classes of all clients before their timeouts matter.
+        arrivalsFrom(control);
+        arrivalsFrom(ours);
+
+        assertThat(arrivalsFrom(ours))
+                .as("broken connections")
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(arrivalsFrom(control));
+
+        backends.forEach(it -> it.hangUp(false));
+        backends.forEach(Backend::neverAnswer);
+        assertThat(arrivalsFrom(ours))
+                .as("timeouts")
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(arrivalsFrom(control));
+
+        first.close();
+        second.close();
+        assertThat(attemptsOf(ours)).as("refused connections").isPositive().isEqualTo(attemptsOf(control));
+    }
+
+    private List<Arrival> arrivalsFrom(Callers callers) {
+        backends.forEach(it -> it.arrivals.clear());
+        callWithEach(callers);
+        return backends.stream().flatMap(it -> it.arrivals.stream()).toList();
+    }
+
+    private int attemptsOf(Callers callers) {
+        callers.takeAttempts();
+        callWithEach(callers);
+        return callers.takeAttempts();
+    }
+
+    /** Sends a GET and a POST with each client. The tenant header tells which client a request came from. */
+    private void callWithEach(Callers callers) {
+        List<CompletableFuture<Boolean>> calls = new ArrayList<>();
+        callers.byName.forEach((name, caller) -> {
+            for (String method : List.of("GET", "POST")) {
+                calls.add(CompletableFuture.supplyAsync(
+                        () -> {
+                            Callers.TENANT.set(name);
+                            return caller.succeeds("http", method, "");
+                        },
+                        threads));
+            }
+        });
+        assertThat(calls).noneMatch(CompletableFuture::join);
+    }
+}
