@@ -2,11 +2,8 @@ package io.gossipdiscovery.catalog;
 
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.SiteLink;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -73,23 +70,6 @@ public interface Catalog {
      *     orders--west}, the list is empty
      */
     List<CatalogEntry> remote(String service);
-
-    /**
-     * Returns the instances of all {@linkplain io.gossipdiscovery.model.ServiceLane lanes}, sorted
-     * by lane and then by the service name in lower case. No other lookup or listing includes them.
-     * Later catalogs return the same objects until they change.
-     */
-    Map<String, Map<String, List<CatalogEntry>>> lanes();
-
-    /**
-     * Returns the instances of one service in one of the {@link #lanes}. The service name may be in
-     * any case, and may end in the {@linkplain #home local site}.
-     */
-    default List<CatalogEntry> inLane(String service, String lane) {
-        ServiceName name = ServiceName.parse(service);
-        String plain = name.site().isPresent() && name.site().equals(home()) ? name.service() : service;
-        return lanes().getOrDefault(lane, Map.of()).getOrDefault(plain.toLowerCase(Locale.ROOT), List.of());
-    }
 
     /**
      * Returns the other sites (clusters) in the order in which calls fail over to them. The list is

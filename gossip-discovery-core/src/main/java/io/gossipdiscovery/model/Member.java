@@ -51,14 +51,11 @@ public record Member(
     }
 
     /**
-     * Returns a display name: the name of the first instance, such as {@code stock-7} or, in a
-     * lane, {@code stock-7@pr-42}. It is the member's address if no instance is known.
+     * Returns a display name: the name of the first instance, such as {@code stock-7}, or the
+     * member's address if no instance is known.
      */
     public String name() {
-        return firstInstance()
-                .map(Instance::name)
-                .or(() -> laneInstances().stream().findFirst().map(it -> withLane(it.name())))
-                .orElseGet(() -> id.address().toString());
+        return firstInstance().map(Instance::name).orElseGet(() -> id.address().toString());
     }
 
     /**
@@ -79,30 +76,9 @@ public record Member(
         return new Member(id, status, incarnation, Optional.of(metadata), isFlapping, isUnresponsive, isSilent);
     }
 
-    /**
-     * Returns the member's own instances, or an empty list until its metadata has arrived. The list
-     * is also empty for a member of a {@linkplain #lane lane}.
-     */
+    /** Returns the member's own instances, or an empty list until its metadata has arrived. */
     public List<Instance> instances() {
-        return metadata.isPresent() && lane().isEmpty() ? metadata.get().instances() : List.of();
-    }
-
-    /** Returns the name of the member's {@linkplain ServiceLane lane}, if it is in one. */
-    public Optional<String> lane() {
-        return Optional.ofNullable(labels().get(NodeMetadata.LANE));
-    }
-
-    /**
-     * Appends the member's {@linkplain #lane lane} to a name, as in {@code orders@pr-42}, if it has
-     * one.
-     */
-    public String withLane(String name) {
-        return lane().map(it -> new ServiceLane(name, it).toString()).orElse(name);
-    }
-
-    /** Returns the member's own instances if it is in a {@linkplain #lane lane}. */
-    public List<Instance> laneInstances() {
-        return lane().isPresent() ? metadata.orElseThrow().instances() : List.of();
+        return metadata.isPresent() ? metadata.get().instances() : List.of();
     }
 
     /**

@@ -14,8 +14,7 @@ import java.util.TreeMap;
  *
  * @param version grows with each change
  * @param labels facts about the node, such as {@link #REGION}
- * @param instances its own instances, in the order of their registration. They are in a lane if the
- *     node has the label {@link #LANE}
+ * @param instances its own instances, in the order of their registration
  * @param externalInstances the instances that the node registers on behalf of other processes, in
  *     {@link ExternalInstance#ORDER}
  * @param links the state of the node's links to other sites, sorted by the name of the other site
@@ -37,9 +36,6 @@ public record NodeMetadata(
     /** Label for the availability zone or rack in the region. */
     public static final String ZONE = "zone";
 
-    /** Label for the {@linkplain ServiceLane lane} to which all instances of the node belong. */
-    public static final String LANE = "gossip.lane";
-
     /**
      * Creates metadata with copies of the labels and instances.
      *
@@ -51,7 +47,7 @@ public record NodeMetadata(
         if (version < 1) {
             throw new IllegalArgumentException("version must be at least 1, but is " + version);
         }
-        labels = checkLabels(labels);
+        labels = Limits.checkMetadata("labels", labels);
         Limits.check("a node", instances.size(), "instances", Limits.INSTANCES);
         instances = List.copyOf(instances);
         externalInstances = List.copyOf(externalInstances);
@@ -78,20 +74,6 @@ public record NodeMetadata(
      */
     public NodeMetadata(long version, SortedMap<String, String> labels, List<Instance> instances) {
         this(version, labels, instances, List.of(), List.of());
-    }
-
-    /**
-     * Returns an unmodifiable copy of a node's labels.
-     *
-     * @throws IllegalArgumentException if they are too large, or if the name of the lane is invalid
-     */
-    public static SortedMap<String, String> checkLabels(Map<String, String> labels) {
-        String lane = labels.get(LANE);
-        if (lane != null && !ServiceLane.isName(lane)) {
-            throw new IllegalArgumentException(
-                    "the label " + LANE + " is not the name of a lane. " + ServiceLane.NAME_RULE);
-        }
-        return Limits.checkMetadata("labels", labels);
     }
 
     /** Creates a node's initial metadata, with the given labels and no instances. */

@@ -7,11 +7,9 @@ import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.model.ServiceLane;
 import io.gossipdiscovery.model.ServiceName;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,10 +37,7 @@ public final class CatalogSnapshot implements Catalog {
     /** The services by their plain names in lower case. */
     private final PSortedMap<String, Lists> byService;
 
-    /** The services in lanes, which are kept apart so that no lookup or listing finds them. */
-    private final PSortedMap<String, Map<String, List<CatalogEntry>>> lanes;
-
-    /** The shared services that each of the latest versions may have changed. */
+    /** The services that each of the latest versions may have changed. */
     private final PSortedMap<Long, Set<String>> changes;
 
     private final List<Site> sites;
@@ -111,7 +106,6 @@ public final class CatalogSnapshot implements Catalog {
     private CatalogSnapshot(
             long version,
             PSortedMap<String, Lists> byService,
-            PSortedMap<String, Map<String, List<CatalogEntry>>> lanes,
             PSortedMap<Long, Set<String>> changes,
             List<Site> sites,
             Optional<String> lastHome,
@@ -119,7 +113,6 @@ public final class CatalogSnapshot implements Catalog {
             RecentLookups lookups) {
         this.version = version;
         this.byService = byService;
-        this.lanes = lanes;
         this.changes = changes;
         this.sites = sites;
         this.lastHome = home().or(() -> lastHome);
@@ -131,7 +124,6 @@ public final class CatalogSnapshot implements Catalog {
     public static CatalogSnapshot empty() {
         return new CatalogSnapshot(
                 0,
-                TreePMap.empty(),
                 TreePMap.empty(),
                 TreePMap.empty(),
                 List.of(),
@@ -148,16 +140,8 @@ public final class CatalogSnapshot implements Catalog {
      */
     CatalogSnapshot with(Map<String, Service> changed, List<Site> linked) {
         PSortedMap<String, Lists> next = byService;
-        var nextLanes = lanes;
-        Set<String> shared = new HashSet<>();
         boolean hasSameImports = true;
         for (Map.Entry<String, Service> it : changed.entrySet()) {
-            Optional<ServiceLane> inLane = ServiceLane.parse(it.getKey());
-            if (inLane.isPresent()) {
-                nextLanes = with(nextLanes, inLane.get(), it.getValue().entries);
-                continue;
-            }
-            shared.add(it.getKey());
             Lists before = byService.getOrDefault(it.getKey(), NO_LISTS);
             Lists after = before.next(it.getValue(), linked);
             if (!after.equals(before)) {
@@ -170,24 +154,11 @@ public final class CatalogSnapshot implements Catalog {
             List<String> imported = hasSameImports ? knownImportsOf(site) : importsOf(site, next);
             nextSites.add(new Site(site.name(), site.links(), imported));
         }
-        if (next == byService && nextLanes == lanes && nextSites.equals(sites)) {
+        if (next == byService && nextSites.equals(sites)) {
             return this;
         }
-        var log = changes.plus(version + 1, shared).minus(version + 1 - MAX_VERSIONS);
-        return new CatalogSnapshot(
-                version + 1, next, nextLanes, log, reuse(nextSites, sites), lastHome, router, lookups);
-    }
-
-    private static PSortedMap<String, Map<String, List<CatalogEntry>>> with(
-            PSortedMap<String, Map<String, List<CatalogEntry>>> lanes, ServiceLane key, List<CatalogEntry> entries) {
-        Map<String, List<CatalogEntry>> before = lanes.getOrDefault(key.lane(), Map.of());
-        if (entries.equals(before.getOrDefault(key.service(), List.of()))) {
-            return lanes;
-        }
-        PSortedMap<String, List<CatalogEntry>> services = TreePMap.from(before);
-        services =
-                entries.isEmpty() ? services.minus(key.service()) : services.plus(key.service(), List.copyOf(entries));
-        return services.isEmpty() ? lanes.minus(key.lane()) : lanes.plus(key.lane(), services);
+        var log = changes.plus(version + 1, Set.copyOf(changed.keySet())).minus(version + 1 - MAX_VERSIONS);
+        return new CatalogSnapshot(version + 1, next, log, reuse(nextSites, sites), lastHome, router, lookups);
     }
 
     private List<String> knownImportsOf(Site site) {
@@ -303,11 +274,6 @@ public final class CatalogSnapshot implements Catalog {
     @Override
     public Selection select(String service, Predicate<Instance> filter) {
         return router.withFilter(filter).select(this, service);
-    }
-
-    @Override
-    public Map<String, Map<String, List<CatalogEntry>>> lanes() {
-        return lanes;
     }
 
     @Override

@@ -21,8 +21,6 @@ final class Registration {
     final Instance instance;
     final Target target;
 
-    private final String service;
-
     /** The details of an external instance, or null if the member runs the instance itself. */
     final @Nullable ExternalInstance external;
 
@@ -45,8 +43,6 @@ final class Registration {
         this.instance = instance;
         this.target = Target.of(instance);
         this.external = external;
-        this.service =
-                external == null ? serviceOf(member, instance) : instance.key().service();
         // The state of a member says something only about the instances on its own machine.
         boolean sharesMachine = external == null || is(ExternalState.BESIDE);
         this.isSuspect = sharesMachine ? member.isUnresponsive() : is(ExternalState.UNREACHABLE);
@@ -56,21 +52,12 @@ final class Registration {
     /** Returns whether two versions of a member would register an unchanged instance alike. */
     static boolean isSameState(Member one, Member other) {
         return one.id().equals(other.id())
-                && one.lane().equals(other.lane())
                 && one.isUnresponsive() == other.isUnresponsive()
                 && one.isFlapping() == other.isFlapping();
     }
 
-    /**
-     * Returns the key under which the catalog keeps an instance that a member runs. A service in a
-     * lane has a key of its own, so nothing that is decided about it concerns the shared service.
-     */
-    static String serviceOf(Member member, Instance instance) {
-        return member.withLane(instance.key().service());
-    }
-
     String service() {
-        return service;
+        return instance.key().service();
     }
 
     /** Returns whether the catalog has not listed this registration yet. */

@@ -6,7 +6,6 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.model.NodeMetadata;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -69,18 +68,13 @@ final class RegistrationIndex {
         return member != null && member.status().isLive() && !member.isUnresponsive();
     }
 
-    /** Returns the instances that a member runs, whether they are shared or in a lane. */
-    private static List<Instance> ownInstances(Member member) {
-        return member.metadata().map(NodeMetadata::instances).orElse(List.of());
-    }
-
     /** Returns the addresses that a member uses, or none unless it replies. */
     static List<Target> addressesOf(@Nullable Member member) {
         List<Target> all = new ArrayList<>();
         if (member != null && isReplying(member)) {
             all.add(new Target(
                     member.id().address().host(), member.id().address().port()));
-            ownInstances(member).forEach(it -> all.add(Target.of(it)));
+            member.instances().forEach(it -> all.add(Target.of(it)));
         }
         return all;
     }
@@ -98,43 +92,42 @@ final class RegistrationIndex {
         Member was = old != null && old.isVisible() ? old : null;
         Member is = member != null && member.isVisible() ? member : null;
         Map<String, List<Registration>> changed = new TreeMap<>();
-        differing(was, is).forEach(it -> changed.put(it, new ArrayList<>()));
+        differing(was, is).forEach(it -> changed.put(it.key().service(), new ArrayList<>()));
         if (is != null) {
-            for (Instance it : ownInstances(is)) {
-                add(changed.get(Registration.serviceOf(is, it)), is, it, null);
-            }
-            is.externalInstances().forEach(it -> add(changed.get(it.key().service()), is, it.instance(), it));
+            is.instances().forEach(it -> add(changed, is, it, null));
+            is.externalInstances().forEach(it -> add(changed, is, it.instance(), it));
         }
         changed.forEach((service, latest) -> replace(service, address, latest));
         return changed.keySet();
     }
 
-    /** Returns the services whose registrations may differ between two versions of a member. */
-    private static List<String> differing(@Nullable Member was, @Nullable Member is) {
-        List<String> all = new ArrayList<>();
+    /** Returns the instances whose registrations may differ between two versions of a member. */
+    private static List<Instance> differing(@Nullable Member was, @Nullable Member is) {
+        List<Instance> all = new ArrayList<>();
         if (was != null && is != null && Registration.isSameState(was, is)) {
-            var own = ListChange.between(ownInstances(was), ownInstances(is));
+            var own = ListChange.between(was.instances(), is.instances());
             var external = ListChange.between(was.externalInstances(), is.externalInstances());
-            addAll(all, was, own.before(), external.before());
-            addAll(all, is, own.after(), external.after());
+            addAll(all, own.before(), external.before());
+            addAll(all, own.after(), external.after());
         } else {
             Stream.of(was, is)
                     .filter(Objects::nonNull)
-                    .forEach(it -> addAll(all, it, ownInstances(it), it.externalInstances()));
+                    .forEach(it -> addAll(all, it.instances(), it.externalInstances()));
         }
         return all;
     }
 
-    private static void addAll(List<String> all, Member member, List<Instance> own, List<ExternalInstance> external) {
-        own.forEach(it -> all.add(Registration.serviceOf(member, it)));
-        external.forEach(it -> all.add(it.key().service()));
+    private static void addAll(List<Instance> all, List<Instance> own, List<ExternalInstance> external) {
+        all.addAll(own);
+        external.forEach(it -> all.add(it.instance()));
     }
 
     private static void add(
-            @Nullable List<Registration> ofService,
+            Map<String, List<Registration>> changed,
             Member member,
             Instance instance,
             @Nullable ExternalInstance external) {
+        List<Registration> ofService = changed.get(instance.key().service());
         if (ofService != null) {
             ofService.add(new Registration(member, instance, external));
         }

@@ -182,11 +182,6 @@ public final class Router {
         return selection;
     }
 
-    /** Returns which of the instances of a service in a lane get its lane calls. Not cached. */
-    public Selection selectInLane(List<CatalogEntry> entries) {
-        return select(entries, List.of());
-    }
-
     private static int cacheLimit(Catalog catalog) {
         int imported =
                 catalog.sites().stream().mapToInt(it -> it.services().size()).sum();

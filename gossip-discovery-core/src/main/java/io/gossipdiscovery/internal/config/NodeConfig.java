@@ -49,7 +49,7 @@ public record NodeConfig(
         }
         Objects.requireNonNull(bind, "bind");
         seeds = List.copyOf(seeds);
-        labels = NodeMetadata.checkLabels(labels);
+        labels = Limits.checkMetadata("labels", labels);
         Objects.requireNonNull(security, "security");
         tuning = Map.copyOf(tuning);
     }

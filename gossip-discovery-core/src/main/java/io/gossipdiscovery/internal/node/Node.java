@@ -22,7 +22,6 @@ import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.KeySource;
 import io.gossipdiscovery.internal.transport.encryption.KeyWarnings;
-import io.gossipdiscovery.internal.transport.encryption.LaneHeaders;
 import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
@@ -315,10 +314,6 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
 
     public List<String> explainSeeds() {
         return peerSearch.explain();
-    }
-
-    LaneHeaders laneHeaders() {
-        return new LaneHeaders(cipher.keys(), config.bind().isLoopback());
     }
 
     public EncryptionStatus encryption() {

@@ -4,7 +4,6 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.balancer.CallWindow;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.SharedResult;
@@ -28,13 +27,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Implements the public {@link Diagnostics}, and adds what the cluster page, the metrics and the
@@ -75,14 +72,6 @@ public final class NodeDiagnostics implements Diagnostics {
     public void setBalancerListener(Consumer<NamedBalancer> listener) {
         onBalancer = listener;
         node.view().driver().balancers().forEach(listener);
-    }
-
-    /**
-     * Sets the source of this node's calls to lanes. They appear in the call graph, but cause no
-     * problem.
-     */
-    public void setLaneCalls(Supplier<Map<String, CallWindow>> calls) {
-        node.diagnosis().local.setLanes(calls);
     }
 
     /** Returns where the application counts the requests that it serves. */

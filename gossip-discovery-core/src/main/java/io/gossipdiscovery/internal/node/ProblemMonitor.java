@@ -5,7 +5,6 @@ import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.report.diagnosis.ProblemTracker;
 import io.gossipdiscovery.internal.report.history.History;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
 import java.util.HashMap;
 import java.util.List;
@@ -57,11 +56,7 @@ final class ProblemMonitor {
         }
         second = nowNanos / INTERVAL_NANOS;
         List<Problem> before = problems;
-        // The problems of a lane's node, often a laptop, are only its own.
-        List<Member> members = view.membersWithProblems().stream()
-                .filter(it -> it.lane().isEmpty() || it.id().address().equals(self()))
-                .toList();
-        problems = tracker.update(view.catalog(), members, nowNanos);
+        problems = tracker.update(view.catalog(), view.membersWithProblems(), nowNanos);
         if (!problems.equals(before)) {
             onChange.run();
             Set<String> current = problems.stream().map(ProblemMonitor::key).collect(Collectors.toSet());

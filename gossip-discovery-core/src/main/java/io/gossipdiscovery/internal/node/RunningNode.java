@@ -7,7 +7,6 @@ import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
-import io.gossipdiscovery.internal.transport.encryption.LaneHeaders;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.messaging.Messaging;
 import io.gossipdiscovery.model.Address;
@@ -162,11 +161,6 @@ public final class RunningNode implements GossipDiscovery {
     @Override
     public NodeDiagnostics diagnostics() {
         return diagnostics;
-    }
-
-    /** Returns the lane headers for the keys that this node has now. */
-    public LaneHeaders laneHeaders() {
-        return node.laneHeaders();
     }
 
     @Override

@@ -10,17 +10,13 @@ import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.transport.encryption.LaneHeader;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
-import io.gossipdiscovery.spring.internal.lane.LaneBalancers;
-import io.gossipdiscovery.spring.internal.lane.Lanes;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.NodeStarter;
 import io.gossipdiscovery.test.internal.MemoryNetwork;
@@ -126,34 +122,12 @@ final class Cluster implements AutoCloseable {
         start(Instance.of(service, service + "-1", host, 8080).withVersion(version), 0);
     }
 
-    /** Starts an instance in a lane. Its id is the name of the lane. */
-    void startInLane(String service, String lane) {
-        start(
-                Instance.of(service, lane, network + ".9.0." + (members.size() + 1), 8080),
-                0,
-                Map.of(NodeMetadata.LANE, lane));
-    }
-
-    /** Lets the application make a call that has the header of a lane. */
-    void callInLane(String service, String lane, Outcome outcome) {
-        LaneBalancers lanes = application.getBean(Lanes.class).balancers();
-        long now = System.nanoTime();
-        LaneHeader laneHeader = LaneHeader.parse(lane);
-        lanes.recorderOf(service, laneHeader)
-                .start(lanes.pick(service, laneHeader, List.of()).orElseThrow(), now)
-                .end(outcome, now);
-    }
-
     private void start(Instance instance, int zone) {
-        start(instance, zone, Map.of("zone", ZONES.get(zone)));
-    }
-
-    private void start(Instance instance, int zone, Map<String, String> labels) {
         NodeConfig config = NodeConfig.lan()
                 .cluster(NAME)
                 .key(KEY)
                 .bind(instance.host(), 7946)
-                .labels(labels);
+                .labels(Map.of("zone", ZONES.get(zone)));
         RunningNode member = application.getBean(NodeStarter.class).start(config, () -> List.of(Address.parse(seed)));
         member.register(instance.withMetadata(Map.of("zone", ZONES.get(zone))));
         members.put(instance.id(), member);

@@ -42,9 +42,6 @@ class DemonstrationTest {
         demonstration.press("b");
         browser.await("h1.amber .fact", "orders 2.0 fails");
         browser.await(".of-version:last-child", "2.0");
-
-        demonstration.press("l");
-        browser.await(".lanes", "Lane pr-42");
         browser.await(
                 "#called-less + ul [data-show='orders-4']", "calls got an error, a 4xx or a redirect; on the others");
         browser.click(".service [data-service='orders']");

@@ -71,7 +71,6 @@ class LargeClusterController {
                 members,
                 services,
                 real.absent(),
-                real.lanes(),
                 real.sites(),
                 real.events(),
                 real.counters(),

@@ -32,7 +32,6 @@ public final class Demonstration implements AutoCloseable {
               b  start one instance of a bad release
               h  heal the slow and the failing instances
               n  start a new instance
-              l  start a preview in a lane, and print its link
               c  count where the next calls go
               q  quit
             """;
@@ -139,7 +138,6 @@ public final class Demonstration implements AutoCloseable {
                 system.startOrders(1, CLUSTER);
                 say("Started %s.", system.newest().name());
             }
-            case "l" -> startLane();
             case "c" -> countCalls();
             default -> say(KEYS);
         }
@@ -181,11 +179,6 @@ public final class Demonstration implements AutoCloseable {
         system.newest().set(Fault.FAILING);
         sick.add(system.newest());
         say("shop avoids it, and the page names the version. Press s to roll back.");
-    }
-
-    private void startLane() {
-        say("Starting a preview of orders, and a copy of shop that leads to it ...");
-        say("Only this link reaches the preview:%n%n    %s%n", system.startLane(CLUSTER));
     }
 
     private void heal() {

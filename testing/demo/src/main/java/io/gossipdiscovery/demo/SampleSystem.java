@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
@@ -15,7 +14,6 @@ import tools.jackson.databind.JsonNode;
 final class SampleSystem implements AutoCloseable {
     private final SampleProcess shop;
     private final List<SampleProcess> orders = new ArrayList<>();
-    private final List<SampleProcess> lanes = new ArrayList<>();
     private int ordersStarted;
 
     /** Starts {@code shop}, and does not wait for it. */
@@ -42,24 +40,6 @@ final class SampleSystem implements AutoCloseable {
             orders.add(new SampleProcess("orders", "orders-" + ++ordersStarted, List.of(settings)));
         }
         awaitListed();
-    }
-
-    /**
-     * Starts {@code orders} and a copy of {@code shop} in a new lane, and returns the link of that
-     * copy once it answers.
-     */
-    String startLane(String setting) {
-        String lane = "pr-" + (42 + lanes.size() / 2);
-        List<String> settings =
-                List.of(setting, "--gossip.discovery.lane=" + lane, "--gossip.discovery.lane-services=orders");
-        SampleProcess front = new SampleProcess("shop", "shop-" + lane, settings);
-        lanes.add(front);
-        lanes.add(new SampleProcess("orders", "orders-" + lane, settings));
-        String link = front.url() + "/";
-        await(link + " answers")
-                .ignoreException(CompletionException.class)
-                .until(() -> front.get("/").get("servedBy").asString(), ("orders-" + lane)::equals);
-        return link;
     }
 
     /**
@@ -97,6 +77,5 @@ final class SampleSystem implements AutoCloseable {
     public void close() {
         shop.kill();
         orders.forEach(SampleProcess::kill);
-        lanes.forEach(SampleProcess::kill);
     }
 }

@@ -10,7 +10,6 @@ enum Dependency {
     EUREKA_CLIENT("spring-cloud-netflix-eureka-client|eureka-(client|core)-\\d"),
     EUREKA_SERVER(".*(eureka-server|jersey|freemarker)"),
     RESOURCE_SERVER("spring-boot-(starter-)?security|spring-security-(?!crypto)"),
-    RESILIENCE4J(".*resilience4j|aspectjweaver|context-propagation"),
     WEBFLUX("spring-(boot-)?webflux|spring-boot-http-codec"),
     CONSUL(".*consul");
 

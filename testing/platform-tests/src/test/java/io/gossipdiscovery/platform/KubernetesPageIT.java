@@ -56,29 +56,6 @@ class KubernetesPageIT {
     }
 
     @Test
-    void aRenderedChartBecomesAPreview(Shop shop) throws IOException {
-        FileSystemUtils.copyRecursively(Namespace.MANIFESTS, directory);
-        write("charts/stock/Chart.yaml", "{apiVersion: v2, name: stock, version: 1.0.0}");
-        write("charts/stock/values.yaml", page.block("enabled: true").text());
-        write(
-                "charts/stock/templates/deployment.yaml",
-                "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: stock}\n"
-                        + page.block(".Values").text().stripTrailing()
-                        + "\n  selector: {matchLabels: {gossip-cluster: shop}}\n");
-        String overlay = Files.readString(directory.resolve("preview/kustomization.yaml"));
-        write(
-                "preview/kustomization.yaml",
-                overlay.replaceFirst("(?s)resources:.*link.yaml", "resources: [stock.yaml]"));
-
-        shop.cluster().shell(directory, page.block("helm template").text());
-
-        JsonNode pod = render(shop, "kubectl kustomize preview");
-        assertThat(pod.at("/metadata/labels/lane").asString()).isEqualTo("pr-42");
-        assertThat(pod.at("/spec/containers/0/env").toString())
-                .contains("GOSSIP_DISCOVERY_LANE", "GOSSIP_DISCOVERY_INSTANCEID");
-    }
-
-    @Test
     void thePageAndTheCommandLineWorkThroughAForwardedPort(Shop shop) throws IOException {
         List<String> orders = shop.awaitOrders();
         write("cluster.key", shop.key());

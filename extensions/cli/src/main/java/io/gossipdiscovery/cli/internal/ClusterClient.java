@@ -154,9 +154,7 @@ public final class ClusterClient {
     public <A> A askWitness(ClusterView view, ReadOnlyRequest<A> request) throws NoAnswerException {
         boolean isForwarded = !view.members().get(0).id().address().equals(view.node());
         Optional<Address> oldest = view.members().stream()
-                .filter(it -> !isForwarded
-                        && it.status() == MemberStatus.ALIVE
-                        && it.lane().isEmpty())
+                .filter(it -> !isForwarded && it.status() == MemberStatus.ALIVE)
                 .min(Comparator.comparingLong(it -> it.id().generation()))
                 .map(it -> it.id().address())
                 .filter(it -> !silent.contains(it));

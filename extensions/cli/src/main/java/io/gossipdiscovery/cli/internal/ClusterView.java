@@ -73,17 +73,6 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
     }
 
     /**
-     * Returns the {@link #live} members except for those in a lane, which must not decide an exit
-     * code.
-     */
-    public List<Address> shared() {
-        return members.stream()
-                .filter(it -> it.status().isLive() && it.lane().isEmpty())
-                .map(it -> it.id().address())
-                .toList();
-    }
-
-    /**
      * Finds a member by its address, or by the id, name or address of one of its instances. Prefers
      * a live member, and then the one that started last.
      */

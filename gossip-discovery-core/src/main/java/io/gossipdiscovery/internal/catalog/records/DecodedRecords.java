@@ -77,7 +77,7 @@ final class DecodedRecords {
                 .findFirst()
                 .map(RecordCodec.Labels::entries)
                 .orElse(Collections.emptySortedMap());
-        List<Instance> instances = valuesOf(RecordCodec.instanceKind(labels), Instance.class);
+        List<Instance> instances = valuesOf(RecordCodec.INSTANCE, Instance.class);
         List<NodeProblem> problems = valuesOf(RecordCodec.PROBLEM, NodeProblem.class);
         source = metadata;
         result = new NodeMetadata(

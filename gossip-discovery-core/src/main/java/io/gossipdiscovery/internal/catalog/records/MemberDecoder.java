@@ -71,16 +71,7 @@ public final class MemberDecoder implements SwimListener, Listeners {
     private Optional<String> text(@Nullable TransportFault fault, TransportKind transport, String format) {
         return Optional.ofNullable(fault)
                 .filter(it -> it.transport() == transport)
-                .filter(it -> isInLane(here)
-                        || !isInLane(it.sender().address())
-                                && !isInLane(it.receiver().address()))
                 .map(it -> format.formatted(nameOf(it.receiver()), nameOf(it.sender())));
-    }
-
-    /** A fault on the way to a lane's node is no problem of the shared system. */
-    private boolean isInLane(Address address) {
-        Decoded known = byAddress.get(address);
-        return known != null && known.member.lane().isPresent();
     }
 
     private String nameOf(NodeId id) {

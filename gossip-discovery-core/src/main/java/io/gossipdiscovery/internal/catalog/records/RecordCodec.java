@@ -12,7 +12,6 @@ import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
@@ -48,12 +47,6 @@ public final class RecordCodec implements RecordHints {
     static final int LINK = 3;
     static final int PROBLEM = 4;
 
-    /**
-     * Takes the place of {@link #INSTANCE} on a node of a lane, so that a node which does not know
-     * lanes never calls the instance.
-     */
-    static final int LANE_INSTANCE = 5;
-
     /** Estimated heap bytes of a decoded record, excluding its text and its metadata entries. */
     private static final int OBJECT_BYTES = 650;
 
@@ -79,7 +72,7 @@ public final class RecordCodec implements RecordHints {
             while (in.hasRemaining() && entries.size() <= Limits.ENTRIES) {
                 entries.put(in.name(""), in.text("", Limits.METADATA_BYTES));
             }
-            return new Labels(NodeMetadata.checkLabels(entries));
+            return new Labels(Limits.checkMetadata("labels", entries));
         }
 
         static int count(Codec in) {
@@ -93,11 +86,6 @@ public final class RecordCodec implements RecordHints {
 
     private RecordCodec() {}
 
-    /** Returns the kind of record in which a node with these labels registers its own instances. */
-    static int instanceKind(Map<String, String> labels) {
-        return labels.containsKey(NodeMetadata.LANE) ? LANE_INSTANCE : INSTANCE;
-    }
-
     /** Encodes a value, whose type must be that of the key's kind. */
     static MetadataRecord encode(RecordKey key, Object value) {
         byte[] bytes = Codec.toBytes(Limits.OWN_BYTES, out -> write(out, key.kind(), value));
@@ -107,7 +95,7 @@ public final class RecordCodec implements RecordHints {
     private static void write(Codec out, int kind, Object value) {
         switch (kind) {
             case LABELS -> ((Labels) value).write(out);
-            case INSTANCE, LANE_INSTANCE -> InstanceCodec.write(out, (Instance) value);
+            case INSTANCE -> InstanceCodec.write(out, (Instance) value);
             case EXTERNAL_INSTANCE -> readOrWrite(out, (ExternalInstance) value);
             case LINK -> readOrWrite(out, (SiteLink) value);
             case PROBLEM -> {
@@ -132,7 +120,7 @@ public final class RecordCodec implements RecordHints {
     private static @Nullable Object read(Codec in, RecordKey key) {
         return switch (key.kind()) {
             case LABELS -> Labels.read(in);
-            case INSTANCE, LANE_INSTANCE -> {
+            case INSTANCE -> {
                 Instance instance = InstanceCodec.read(in);
                 Codec.check(instance.remote().isEmpty(), DropReason.MALFORMED);
                 yield instance;
@@ -186,7 +174,7 @@ public final class RecordCodec implements RecordHints {
 
     @Override
     public int decodedBytes(MetadataRecord record) {
-        if (record.key().kind() > LANE_INSTANCE) {
+        if (record.key().kind() > PROBLEM) {
             return 0;
         }
         // Each byte of text takes up to two bytes in a String.
@@ -198,7 +186,7 @@ public final class RecordCodec implements RecordHints {
         try {
             int entries = switch (record.key().kind()) {
                 case LABELS -> Labels.count(in);
-                case INSTANCE, LANE_INSTANCE -> InstanceCodec.skipToMetadata(in).count(0);
+                case INSTANCE -> InstanceCodec.skipToMetadata(in).count(0);
                 case EXTERNAL_INSTANCE ->
                     InstanceCodec.skipToMetadata(in.nextGroup()).count(0);
                 default -> 0;
@@ -253,7 +241,7 @@ public final class RecordCodec implements RecordHints {
     @Override
     public List<String> applications(MemberMetadata metadata) {
         return metadata.records().stream()
-                .filter(it -> it.key().kind() == INSTANCE || it.key().kind() == LANE_INSTANCE)
+                .filter(it -> it.key().kind() == INSTANCE)
                 .limit(Limits.INSTANCES)
                 .flatMap(it -> valueOf(it).stream())
                 .map(it -> ((Instance) it).key().service())

@@ -30,12 +30,10 @@ public final class RecordEncoder {
     private static final int FRAME_BYTES = 8;
 
     private final List<MetadataRecord> labels;
-    private final int instanceKind;
     private Map<Instance.Key, MetadataRecord> ownRecords = Map.of();
     private Map<Instance.Key, MetadataRecord> externalRecords = Map.of();
 
     public RecordEncoder(SortedMap<String, String> labels) {
-        instanceKind = RecordCodec.instanceKind(labels);
         this.labels =
                 labels.isEmpty() ? List.of() : encodeAll(RecordCodec.LABELS, List.of(new RecordCodec.Labels(labels)));
     }
@@ -83,7 +81,7 @@ public final class RecordEncoder {
         for (Instance instance : instances) {
             MetadataRecord last = ownRecords.get(instance.key());
             number = Math.max(number + 1, last == null ? 0 : last.key().number());
-            next.put(instance.key(), encode(instanceKind, number, instance, last));
+            next.put(instance.key(), encode(RecordCodec.INSTANCE, number, instance, last));
         }
         return next;
     }

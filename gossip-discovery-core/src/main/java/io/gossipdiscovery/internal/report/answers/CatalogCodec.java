@@ -57,19 +57,7 @@ final class CatalogCodec {
                         catalog.listings(),
                         Map.entry("", ReportedCatalog.NONE),
                         it -> name(codec, it),
-                        it -> codec.group(group -> table.listing(group, it))),
-                codec.isReading() && !codec.hasRemaining() ? Map.of() : lanes(codec, catalog.lanes()));
-    }
-
-    private static Map<String, Map<String, List<CatalogEntry>>> lanes(
-            Codec codec, Map<String, Map<String, List<CatalogEntry>>> lanes) {
-        UnaryOperator<Map<String, List<CatalogEntry>>> services = it -> map(
-                codec,
-                it,
-                Map.entry("", List.of()),
-                codec::name,
-                entries -> codec.groups(entries, ANY_ENTRY, CatalogCodec::entry));
-        return map(codec, lanes, Map.entry("", Map.of()), codec::name, services);
+                        it -> codec.group(group -> table.listing(group, it))));
     }
 
     private static CatalogEntry entry(Codec codec, CatalogEntry entry) {

@@ -27,12 +27,7 @@ import java.util.stream.Stream;
  *     lower case
  */
 public record ReportedCatalog(
-        long version,
-        List<String> services,
-        List<Site> sites,
-        Optional<String> home,
-        Map<String, Listing> listings,
-        Map<String, Map<String, List<CatalogEntry>>> lanes)
+        long version, List<String> services, List<Site> sites, Optional<String> home, Map<String, Listing> listings)
         implements Catalog {
 
     static final Listing NONE = new Listing(
@@ -60,15 +55,14 @@ public record ReportedCatalog(
     /**
      * Copies a catalog.
      *
-     * @param only the one name whose shared instances and selection to copy, or empty to copy all
+     * @param only the one name whose instances and selection to copy, or empty to copy all
      */
     public static ReportedCatalog of(Catalog catalog, Optional<String> only) {
         Map<String, Listing> listings = new TreeMap<>();
         for (String name : only.map(List::of).orElseGet(() -> namesIn(catalog))) {
             listings.put(name.toLowerCase(Locale.ROOT), Listing.of(catalog, name));
         }
-        return new ReportedCatalog(
-                catalog.version(), catalog.services(), catalog.sites(), catalog.home(), listings, catalog.lanes());
+        return new ReportedCatalog(catalog.version(), catalog.services(), catalog.sites(), catalog.home(), listings);
     }
 
     /** Returns all names that lead to instances, including those that the catalog does not list. */
@@ -97,7 +91,7 @@ public record ReportedCatalog(
     private ReportedCatalog map(BiFunction<String, Listing, Listing> change) {
         Map<String, Listing> changed = new TreeMap<>(listings);
         changed.replaceAll(change);
-        return new ReportedCatalog(version, services, sites, home, changed, lanes);
+        return new ReportedCatalog(version, services, sites, home, changed);
     }
 
     private Listing find(String service) {

@@ -30,7 +30,6 @@ import io.gossipdiscovery.internal.report.metrics.ServiceCounts;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
-import io.gossipdiscovery.model.ServiceLane;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -113,25 +112,21 @@ public final class CallSurvey {
      * other ones.
      */
     public Diagnosis evaluate() {
-        List<ServiceCounts> shared = ServiceCounts.of(reports.stream().filter(MemberCounts::isShared));
-        Outages outages = new Outages(shared, offered);
-        List<ServiceCounts> ofLanes = ServiceCounts.of(reports.stream().filter(it -> !it.isShared()));
-        List<Edge> edges = Stream.concat(shared.stream(), ofLanes.stream())
+        List<ServiceCounts> counts = ServiceCounts.of(reports.stream());
+        Outages outages = new Outages(counts, offered);
+        List<Edge> edges = counts.stream()
                 .flatMap(it -> it.callers().parts().stream())
                 .map(it -> edge(it, outages.errorsOf(it.first().service())))
                 .sorted(Comparator.comparing(Edge::caller, CASE_INSENSITIVE_ORDER)
                         .thenComparing(Edge::service, CASE_INSENSITIVE_ORDER))
                 .toList();
-        List<ServiceMetrics> services = Stream.concat(
-                        shared.stream(),
-                        ofLanes.stream()
-                                .filter(it -> ServiceLane.parse(it.service()).isPresent()))
+        List<ServiceMetrics> services = counts.stream()
                 .map(it -> metricsOf(it, outages))
                 .sorted(Comparator.comparing(ServiceMetrics::service, CASE_INSENSITIVE_ORDER))
                 .toList();
 
         List<Problem> problems = new ArrayList<>(outages.problems(now));
-        for (ServiceCounts it : shared) {
+        for (ServiceCounts it : counts) {
             Optional<ServiceAnomaly> errors = outages.errorsOf(it.service());
             // How callers work around a service matters only if they succeed.
             if (errors.filter(ServiceAnomaly::isCritical).isEmpty()) {
@@ -142,7 +137,7 @@ public final class CallSurvey {
             }
         }
         unknownCalls().ifPresent(problems::add);
-        unreachableFallbacks(shared).ifPresent(problems::add);
+        unreachableFallbacks(counts).ifPresent(problems::add);
         Instant since = starts.values().stream().max(Comparator.naturalOrder()).orElse(now);
         return new Diagnosis(
                 problems,
@@ -166,9 +161,7 @@ public final class CallSurvey {
         for (MemberCounts counts : reports) {
             if (counts instanceof Served it) {
                 served.add(it);
-            } else if (counts instanceof Called it
-                    && it.isShared()
-                    && it.service().equalsIgnoreCase(check.service())) {
+            } else if (counts instanceof Called it && it.service().equalsIgnoreCase(check.service())) {
                 faults(it.callee()).forEach(avoided::add);
             }
         }
@@ -209,7 +202,7 @@ public final class CallSurvey {
                         .min()
                         .orElseThrow()),
                 all.stream()
-                        .filter(it -> it.isShared() && !broken.contains(it))
+                        .filter(it -> !broken.contains(it))
                         .flatMap(it -> faults(it.callee()))
                         .distinct()
                         .toList());
@@ -316,13 +309,13 @@ public final class CallSurvey {
                 .about(services, null));
     }
 
-    /** Returns the members of the sample that have given no valid answer. Lanes do not count. */
+    /** Returns the members of the sample that have given no valid answer. */
     private Stream<Member> unanswered() {
         Set<String> absent = missing.stream()
                 .filter(it -> it.gap() != Gap.TRUNCATED)
                 .map(Missing::member)
                 .collect(Collectors.toSet());
-        return sample.members().stream().filter(it -> it.lane().isEmpty() && absent.contains(it.name()));
+        return sample.members().stream().filter(it -> absent.contains(it.name()));
     }
 
     /** Returns a problem if no member of some application has answered. */

@@ -40,15 +40,12 @@ public final class CatalogProblems {
 
     private CatalogProblems() {}
 
-    /**
-     * Returns the problems outside lanes, the most severe first, however briefly they have lasted.
-     */
+    /** Returns the problems, the most severe first, however briefly they have lasted. */
     public static List<Problem> of(Catalog catalog, List<Member> members) {
         List<String> lastResorts = catalog.services().stream()
                 .filter(it -> hasOnlyLastResorts(catalog, it))
                 .toList();
-        List<Member> shared = members.stream().filter(it -> it.lane().isEmpty()).toList();
-        return of(catalog, shared, lastResorts, Set.of()).stream()
+        return of(catalog, members, lastResorts, Set.of()).stream()
                 .sorted(WORST_FIRST)
                 .toList();
     }

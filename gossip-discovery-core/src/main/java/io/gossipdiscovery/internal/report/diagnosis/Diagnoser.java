@@ -480,7 +480,7 @@ public final class Diagnoser {
     private Optional<Problem> disagreement() {
         Instant limit = seen.now().minus(LONG_DISAGREEMENT);
         List<String> names = members.stream()
-                .filter(it -> it.status().isLive() && it.lane().isEmpty())
+                .filter(it -> it.status().isLive())
                 .filter(it -> seen.disagreeing()
                         .getOrDefault(it.id().address(), Instant.MAX)
                         .isBefore(limit))

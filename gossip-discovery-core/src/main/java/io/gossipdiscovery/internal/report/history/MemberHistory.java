@@ -267,13 +267,11 @@ final class MemberHistory {
 
     /**
      * Adds an event to the event log, unless this node is rebuilding its member list after a long
-     * pause. If the member is this node itself, only STATUS events are added. What happens in a
-     * lane is no event of the shared system.
+     * pause. If the member is this node itself, only STATUS events are added.
      */
     private void addEvent(HistoryEntry event) {
         boolean isOwn = named != null && named.id().address().equals(history.self.address());
-        boolean isInLane = latest != null && latest.lane().isPresent();
-        if (!history.isRejoining && !isInLane && (!isOwn || event.kind() == HistoryEntry.Kind.STATUS)) {
+        if (!history.isRejoining && (!isOwn || event.kind() == HistoryEntry.Kind.STATUS)) {
             history.add(event);
         }
     }

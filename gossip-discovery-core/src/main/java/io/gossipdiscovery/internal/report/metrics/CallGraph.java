@@ -134,8 +134,7 @@ public record CallGraph(
     public record ServedMetrics(String name, Metrics lastMinute) {}
 
     /**
-     * The metrics of one service. The calls of a lane count only for the services of that lane,
-     * such as {@code orders@pr-42}.
+     * The metrics of one service.
      *
      * @param failing whether the diagnosis has found that too many of these calls fail
      * @param completeSince the latest start of a counting member. Earlier steps lack the counts of

@@ -18,7 +18,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
-import java.util.function.Supplier;
 
 /**
  * Creates the {@link CallReport} of this node from its load balancers and its served requests. It
@@ -41,7 +40,6 @@ public final class LocalCalls {
     private final Set<String> unreachableFallbacks = ConcurrentHashMap.newKeySet();
 
     private volatile String application = "";
-    private volatile Supplier<Map<String, CallWindow>> lanes = Map::of;
 
     /** Creates an instance that reads a live view of the node's load balancers. */
     public LocalCalls(List<NamedBalancer> balancers) {
@@ -55,14 +53,6 @@ public final class LocalCalls {
     /** Names the application, for the case that it registers no service. */
     public void setApplication(String name) {
         application = CallReport.isName(name) ? name : "";
-    }
-
-    /**
-     * Sets the source of the calls to lanes, by names such as {@code orders@pr-42}. A node in a
-     * lane also reports its lane calls to shared services in this way. It must not block.
-     */
-    public void setLanes(Supplier<Map<String, CallWindow>> lanes) {
-        this.lanes = lanes;
     }
 
     public void setFallbackUnreachable(String service, boolean isUnreachable) {
@@ -101,9 +91,7 @@ public final class LocalCalls {
         for (NamedBalancer it : balancers) {
             all.add(withRouting(counted.apply(it.service(), it.balancer().window()), it, nowNanos));
         }
-        for (Map<String, CallWindow> others : List.of(closed, lanes.get())) {
-            others.forEach((service, it) -> all.add(counted.apply(service, it)));
-        }
+        closed.forEach((service, it) -> all.add(counted.apply(service, it)));
         all.removeIf(it -> it.idleMillis() == Long.MAX_VALUE);
         Map<String, Callee> byService = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         // A gateway may take a name from an untrusted request.

@@ -4,7 +4,6 @@ import io.gossipdiscovery.internal.balancer.CallSeries;
 import io.gossipdiscovery.internal.report.metrics.CallReport.Callee;
 import io.gossipdiscovery.internal.report.metrics.ServedRequests.RecentFailures;
 import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.model.ServiceLane;
 import java.util.List;
 
 /** What one member has counted for one service, either as its caller or as its instance. */
@@ -38,13 +37,5 @@ public sealed interface MemberCounts {
         public String version() {
             return MemberSample.versionOf(member);
         }
-    }
-
-    /**
-     * The changed code of a lane may be the reason why calls from or to it fail, so these are never
-     * an outage.
-     */
-    default boolean isShared() {
-        return member().lane().isEmpty() && ServiceLane.parse(service()).isEmpty();
     }
 }

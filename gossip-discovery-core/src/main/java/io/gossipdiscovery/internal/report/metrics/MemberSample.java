@@ -117,7 +117,7 @@ public final class MemberSample {
     /**
      * A member that was declared dead may still run and call while the catalog has its instance.
      */
-    public static boolean mayRun(Member member, Catalog catalog) {
+    private static boolean mayRun(Member member, Catalog catalog) {
         return member.status().isLive()
                 || member.status() == MemberStatus.DEAD
                         && serviceOf(member).stream()
@@ -130,9 +130,7 @@ public final class MemberSample {
     }
 
     public static Optional<String> serviceOf(Member member) {
-        return member.firstInstance()
-                .map(Instance::service)
-                .or(() -> member.laneInstances().stream().findFirst().map(it -> member.withLane(it.service())));
+        return member.firstInstance().map(Instance::service);
     }
 
     /** Until a member without a service has responded, it counts as an application of its own. */

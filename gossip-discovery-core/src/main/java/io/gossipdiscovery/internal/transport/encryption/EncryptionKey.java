@@ -117,11 +117,6 @@ public final class EncryptionKey {
         return 1 + (derive(secret, "mark")[0] & 0xff) % 255;
     }
 
-    /** Returns the signature of a lane header. A read-only key yields one that no node accepts. */
-    byte[] signLaneHeader(String text) {
-        return derive(derive(clusterKey.getEncoded(), "lanes"), text);
-    }
-
     private static byte[] derive(byte[] secret, String purpose) {
         return Hashes.hmacSha256(secret, "gossip-discovery " + purpose);
     }

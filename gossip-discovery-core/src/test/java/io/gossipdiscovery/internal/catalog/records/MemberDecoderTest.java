@@ -21,7 +21,6 @@ import io.gossipdiscovery.model.NodeMetadata;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -54,25 +53,6 @@ class MemberDecoderTest {
         assertThat(after.externalInstances().get(2))
                 .isSameAs(before.externalInstances().get(1));
         assertThat(node.member(OTHER)).isSameAs(other);
-    }
-
-    @Test
-    void anInstanceInALaneHasItsOwnKindOfRecord() {
-        NodeMetadata inLane =
-                NodeMetadata.first(Map.of(NodeMetadata.LANE, "pr-42")).next(List.of(own("a").withHost("127.0.0.1")));
-
-        assertThat(TestRecords.records(inLane).records())
-                .extracting(it -> it.key().kind())
-                .containsExactly(RecordCodec.LABELS, RecordCodec.LANE_INSTANCE);
-        assertThat(TestRecords.decode(inLane.version(), TestRecords.encode(inLane), reason -> {}))
-                .isEqualTo(inLane);
-    }
-
-    @Test
-    void anInstanceOfALaneWithoutItsLabelIsNotShared() {
-        receive(node, record(RecordCodec.LANE_INSTANCE, 0, own("a")));
-
-        assertThat(node.member(OWNER).metadata().orElseThrow().instances()).isEmpty();
     }
 
     @Test

@@ -248,7 +248,6 @@ class ReadOnlyRequestTest {
                         + "00"
                         + "00"
                         + more),
-                "00", // no lanes
                 more);
 
         assertThat(request.encodeResponse(NodeSelections.of(List.of(member), catalog, Optional.empty())))
@@ -262,9 +261,6 @@ class ReadOnlyRequestTest {
         assertThat(selection.leftOut()).isEqualTo(catalog.select("s").leftOut());
         assertThat(request.decodeResponse(bytes(hex.apply("").replace("020001", "020002"))))
                 .isEmpty();
-        String fromANodeWithoutLanes = hex.apply("").replaceFirst("00$", "");
-        assertThat(request.decodeResponse(bytes(fromANodeWithoutLanes)))
-                .hasValueSatisfying(it -> assertThat(it.catalog().lanes()).isEmpty());
     }
 
     @Test

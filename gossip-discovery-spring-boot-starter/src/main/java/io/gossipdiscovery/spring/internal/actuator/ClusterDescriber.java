@@ -15,7 +15,6 @@ import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EjectionDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
-import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.LaneDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.MemberDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.RegistrarDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ExplanationDescriptor.CallDescriptor;
@@ -105,18 +104,6 @@ final class ClusterDescriber {
     /** Returns statistics about this application's recent calls to each instance in this site. */
     List<FiguresDescriptor> figures() {
         return decisions.figures(it -> it.site().isEmpty(), Instance::service);
-    }
-
-    List<LaneDescriptor> lanes() {
-        List<LaneDescriptor> all = new ArrayList<>();
-        decisions
-                .catalog
-                .lanes()
-                .forEach((lane, services) -> services.forEach((service, entries) -> {
-                    decisions.includeLane(entries);
-                    all.add(new LaneDescriptor(service, lane, describe(service, entries)));
-                }));
-        return all;
     }
 
     @Nullable

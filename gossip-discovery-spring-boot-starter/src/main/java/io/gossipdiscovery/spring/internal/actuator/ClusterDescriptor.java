@@ -38,7 +38,6 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  *     Instances of other sites are not included
  * @param absent the services without a running instance, and those whose calls go to another
  *     registry
- * @param lanes the services in lanes, which {@code services} does not include
  * @param sites the other sites; also null if no node links this site to another one
  * @param events what happened in the last hour, oldest first
  * @param counters totals since the node started, such as sent packets, by name
@@ -58,7 +57,6 @@ public record ClusterDescriptor(
         @Nullable List<MemberDescriptor> members,
         @Nullable Map<String, List<InstanceDescriptor>> services,
         @Nullable List<ServiceDescriptor> absent,
-        @Nullable List<LaneDescriptor> lanes,
         @Nullable SitesDescriptor sites,
         @Nullable List<EventDescriptor> events,
         @Nullable Map<String, Long> counters,
@@ -118,13 +116,6 @@ public record ClusterDescriptor(
                     explanation.agreement().isSame());
         }
     }
-
-    /**
-     * A service in a lane.
-     *
-     * @param service the name in lower case
-     */
-    public record LaneDescriptor(String service, String lane, List<InstanceDescriptor> instances) {}
 
     /**
      * An instance of a service.

@@ -132,7 +132,7 @@ public final class GossipEndpoint {
         List<FiguresDescriptor> calls = describer.figures();
         if (version.equals(lastVersion)) {
             return new ClusterDescriptor(
-                    now, version, cluster, self, problems, null, null, null, null, null, null, null, calls, settings,
+                    now, version, cluster, self, problems, null, null, null, null, null, null, calls, settings,
                     diagnosis, graph);
         }
 
@@ -146,7 +146,6 @@ public final class GossipEndpoint {
                 describer.members(),
                 services,
                 new ServiceDescriber(describer, services).absent(),
-                describer.lanes(),
                 describer.sites(),
                 EventDescriptor.listOf(running.diagnostics().history()),
                 running.diagnostics().counters(),

@@ -9,7 +9,6 @@ import io.gossipdiscovery.internal.node.NodeDiagnostics;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
-import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.spring.internal.actuator.SelfDescriptor.Encryption;
@@ -117,10 +116,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     private void update() {
         sites.forEach(it -> it.update(called));
         node.runningNode().filter(it -> watched.getAndSet(it) != it).ifPresent(it -> {
-            // A preview must not raise an alert about the shared services.
-            if (!node.config().labels().containsKey(NodeMetadata.LANE)) {
-                it.diagnostics().setBalancerListener(this::countCalls);
-            }
+            it.diagnostics().setBalancerListener(this::countCalls);
             it.watch(catalog -> sites.forEach(meters -> meters.update(called)));
         });
     }

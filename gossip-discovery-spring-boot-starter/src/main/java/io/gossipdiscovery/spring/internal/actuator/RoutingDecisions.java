@@ -123,16 +123,6 @@ final class RoutingDecisions {
         selection.remoteLeftOut().forEach(add);
     }
 
-    /** Adds the decisions about the instances of a service in a lane. */
-    void includeLane(List<CatalogEntry> entries) {
-        Selection selection = routing.router().selectInLane(entries);
-        for (CatalogEntry it : entries) {
-            decisions.put(
-                    new Key(it.node(), it.instance().key()),
-                    new Decision(it, selection.leftOut().get(it), null, null));
-        }
-    }
-
     /** Calls do not fail over to another site while another registry lists the service. */
     Selection selection(String service) {
         Tries tried = tries.get(service);

@@ -19,11 +19,9 @@ import static io.gossipdiscovery.spring.internal.properties.InvalidGossipPropert
 import io.gossipdiscovery.internal.config.InvalidSettingException;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.Setting;
-import io.gossipdiscovery.internal.transport.encryption.LaneHeaders;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.model.ServiceLane;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
@@ -34,7 +32,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.commons.util.InetUtilsProperties;
@@ -190,34 +187,7 @@ public final class ConfigMapping {
         Map<String, String> labels = new TreeMap<>();
         label(labels, NodeMetadata.REGION, properties.region());
         label(labels, NodeMetadata.ZONE, properties.zone());
-        lane(properties).ifPresent(it -> labels.put(NodeMetadata.LANE, it));
         return labels;
-    }
-
-    /** A preview without its lane would join the shared service, so a lost name is an error. */
-    private static Optional<String> lane(GossipDiscoveryProperties properties) {
-        String lane = properties.lane();
-        if (lane == null && properties.laneServices().isEmpty()) {
-            return Optional.empty();
-        }
-        if (!StringUtils.hasText(lane)) {
-            throw new InvalidGossipPropertyException(
-                    PREFIX + ".lane",
-                    (lane == null ? "is missing although lane-services is set" : "is empty")
-                            + ", so this preview would join the shared service and get everybody's calls",
-                    "Set it to the name of a lane, such as pr-42. For a shared instance, remove the property.");
-        }
-        if (!ServiceLane.isName(lane)) {
-            throw new InvalidGossipPropertyException(
-                    PREFIX + ".lane", "is '" + lane + "', which is not the name of a lane", ServiceLane.NAME_RULE);
-        }
-        if (!properties.laneServices().stream().allMatch(LaneHeaders::canName)) {
-            throw new InvalidGossipPropertyException(
-                    PREFIX + ".lane-services",
-                    "is " + properties.laneServices() + ", which is not a list of service names",
-                    "Separate the names by commas, as in orders,stock.");
-        }
-        return Optional.of(lane);
     }
 
     /** Validates the region or zone property and adds it to the node's labels, unless blank. */

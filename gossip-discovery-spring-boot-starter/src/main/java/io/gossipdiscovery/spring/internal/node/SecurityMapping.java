@@ -4,15 +4,10 @@ import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryPrope
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityConfig;
-import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
-import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.KeySource;
-import io.gossipdiscovery.internal.transport.encryption.LaneHeaders;
-import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.spring.internal.properties.FileProperty;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
-import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,17 +36,7 @@ final class SecurityMapping {
     /** Reads the keys, so that the application does not start with an invalid one. */
     static void requireValidKeys(NodeConfig config) {
         boolean isFile = !config.security().keyFile().isBlank();
-        KeyRing keys = explained(isFile ? "security.key-file" : "security.key", () -> new KeySource(config).read());
-        String lane = config.labels().get(NodeMetadata.LANE);
-        if (lane != null
-                && new LaneHeaders(keys, config.bind().isLoopback())
-                        .create(lane, List.of())
-                        .isEmpty()) {
-            throw new InvalidGossipPropertyException(
-                    PREFIX + ".lane",
-                    "is set, but beyond loopback, lanes need a key that signs their headers",
-                    "Set " + PREFIX + ".security.key in all applications. " + EncryptionKey.HOW_TO_CREATE);
-        }
+        explained(isFile ? "security.key-file" : "security.key", () -> new KeySource(config).read());
     }
 
     private static void requireResolved(String property, String value) {

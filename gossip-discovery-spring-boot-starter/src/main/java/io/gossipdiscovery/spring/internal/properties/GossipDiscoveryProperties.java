@@ -32,10 +32,6 @@ import org.springframework.util.StringUtils;
  * @param join How long the application waits for other nodes at startup.
  * @param region Region in which this application runs. Callers see it as metadata 'region'.
  * @param zone Availability zone in which this application runs. Callers see it as metadata 'zone'.
- * @param lane Lane in which this application runs, such as 'pr-42'. It then gets only the requests
- *     that have its lane header. Lanes are experimental.
- * @param laneServices Further services under test in this application's lane. Its calls, and those
- *     that they cause, fail instead of reaching a shared instance of these services.
  * @param serviceName Name under which callers find this application. Default is
  *     spring.application.name.
  * @param instanceId Id of this instance, unique in the cluster. Default is the service name and 8
@@ -67,8 +63,6 @@ public record GossipDiscoveryProperties(
         @NestedConfigurationProperty @DefaultValue JoinProperties join,
         @Nullable String region,
         @Nullable String zone,
-        @Nullable String lane,
-        @DefaultValue List<String> laneServices,
         @Nullable String serviceName,
         @Nullable String instanceId,
         @DefaultValue Map<String, String> metadata,
@@ -109,8 +103,6 @@ public record GossipDiscoveryProperties(
                 defaults(JoinProperties.class),
                 null,
                 null,
-                null,
-                List.of(),
                 null,
                 null,
                 Map.of(),

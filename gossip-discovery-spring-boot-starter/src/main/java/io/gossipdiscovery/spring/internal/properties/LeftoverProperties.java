@@ -107,10 +107,8 @@ public final class LeftoverProperties {
         String name = value.substring(value.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
         if (isSet(old)
                 && !value.equals(usual)
-                && !valueOf(PREFIX + ".cluster").toLowerCase(Locale.ROOT).contains(name)
-                && !isSet(PREFIX + ".lane")) {
-            found.add(old
-                    + " -> cluster or lane (it no longer keeps this instance apart from the others of its cluster)");
+                && !valueOf(PREFIX + ".cluster").toLowerCase(Locale.ROOT).contains(name)) {
+            found.add(old + " -> cluster (it no longer keeps this instance apart from the others of its cluster)");
         }
     }
 

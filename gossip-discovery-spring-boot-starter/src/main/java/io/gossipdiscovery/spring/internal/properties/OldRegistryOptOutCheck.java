@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.internal.properties;
 import io.gossipdiscovery.internal.config.BindConfig;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,8 +67,6 @@ public enum OldRegistryOptOutCheck {
 
     private static final Pattern OUT_OF_SERVICE = Pattern.compile("out.?of.?service");
 
-    private static final Pattern PRODUCT = Pattern.compile("eureka|consul|nacos|zookeeper");
-
     private static final Logger log = LoggerFactory.getLogger(OldRegistryOptOutCheck.class);
 
     private final String gossipProperty;
@@ -90,10 +87,7 @@ public enum OldRegistryOptOutCheck {
      */
     public void check(Environment environment, BindConfig bind) {
         Binder binder = Binder.get(environment);
-        // A lane instance has to opt out of the other registry, so its intent is clear.
-        if (!value(binder, gossipProperty).isEmpty()
-                || !value(binder, "gossip.discovery.lane").isEmpty()
-                || TestIsolation.isIsolated(environment)) {
+        if (!value(binder, gossipProperty).isEmpty() || TestIsolation.isIsolated(environment)) {
             return;
         }
         properties.stream()
@@ -111,18 +105,6 @@ public enum OldRegistryOptOutCheck {
         Binder binder = Binder.get(environment);
         return INITIAL_STATUS.properties.stream()
                 .anyMatch(it -> OUT_OF_SERVICE.matcher(value(binder, it)).matches());
-    }
-
-    /**
-     * Returns whether a property keeps the application out of the registry that this class serves.
-     */
-    public static boolean staysOutOf(Class<?> registry, Environment environment) {
-        Binder binder = Binder.get(environment);
-        Matcher product = PRODUCT.matcher(registry.getName());
-        return product.find()
-                && REGISTRATION.properties.stream()
-                        .anyMatch(it -> it.contains(product.group())
-                                && OFF.matcher(value(binder, it)).matches());
     }
 
     private void report(String property, String value, boolean isLoopback) {

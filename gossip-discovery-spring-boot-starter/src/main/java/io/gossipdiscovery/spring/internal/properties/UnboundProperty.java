@@ -111,9 +111,7 @@ record UnboundProperty(String name, String source) {
                 : name.toString();
     }
 
-    /**
-     * Returns whether the name suggests that the property is meant to put a preview in its lane.
-     */
+    /** Returns whether the name suggests that the property belongs to lanes, which have been removed. */
     boolean looksLikeLane() {
         return name.matches("(?is)gossip[._]discovery[._]lane.*");
     }

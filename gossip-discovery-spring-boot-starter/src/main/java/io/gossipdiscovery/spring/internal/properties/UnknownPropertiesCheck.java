@@ -22,9 +22,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
 /**
- * Fails the startup if a property of security or of lanes would have no effect. Other unknown
- * properties cause only a warning, because applications with different versions of this library
- * often share their configuration.
+ * Fails the startup if a security property would have no effect, or if the application still asks
+ * for a lane, which used to keep ordinary calls away from it. Other unknown properties cause only a
+ * warning, because applications with different versions of this library often share their
+ * configuration.
  *
  * <p>Spring runs this check before it creates the application's beans, even with lazy
  * initialization. If a bean needs the node earlier, the check runs then.
@@ -71,9 +72,9 @@ public final class UnknownPropertiesCheck implements BeanFactoryInitializer<List
             if (it.looksLikeLane()) {
                 throw new InvalidGossipPropertyException(
                         it.name(),
-                        "is not a property. If this application is a preview, it could join the shared service and get everybody's calls",
-                        "In \"%s\", use %s.lane for the name of the lane, and %2$s.lane-services for the services under test."
-                                .formatted(it.source(), PREFIX));
+                        "is set, but lanes have been removed. This application would become an ordinary instance of its service and get everybody's calls",
+                        "In \"%s\", remove %s. If the application must not get these calls, run it in a cluster of its own with %s.cluster."
+                                .formatted(it.source(), it.name(), PREFIX));
             }
             if (!it.looksLikeSecurity() && reported.add(it.name())) {
                 log.warn(

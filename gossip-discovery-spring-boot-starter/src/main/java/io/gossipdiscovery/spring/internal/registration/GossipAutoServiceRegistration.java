@@ -311,10 +311,7 @@ public final class GossipAutoServiceRegistration
                             + " {}.registration.port to register this application.",
                     PREFIX);
         } else {
-            log.info(
-                    "Registered {}{}",
-                    StringUtils.collectionToDelimitedString(created, ", "),
-                    StringUtils.hasText(properties.lane()) ? " in the lane " + properties.lane() : "");
+            log.info("Registered {}", StringUtils.collectionToDelimitedString(created, ", "));
         }
     }
 

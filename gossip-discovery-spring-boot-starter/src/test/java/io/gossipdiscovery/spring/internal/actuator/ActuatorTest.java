@@ -83,7 +83,6 @@ class ActuatorTest {
                         "members",
                         "services",
                         "absent",
-                        "lanes",
                         "events",
                         "calls",
                         "counters");

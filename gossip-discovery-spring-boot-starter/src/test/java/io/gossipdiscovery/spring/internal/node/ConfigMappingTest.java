@@ -159,31 +159,7 @@ class ConfigMappingTest {
     @Test
     void regionAndZoneBecomeLabels() {
         assertThat(map("region=north", "zone=n1").labels()).isEqualTo(Map.of("region", "north", "zone", "n1"));
-    }
-
-    @Test
-    void aLaneNeedsAValidNameAndAKeyBeyondLoopback() {
-        assertThat(map("lane=pr-42").labels()).isEqualTo(Map.of("gossip.lane", "pr-42"));
         assertThat(map().labels()).isEmpty();
-        for (String lost : List.of("lane=", "lane= ", "lane-services=stock")) {
-            assertThatExceptionOfType(InvalidGossipPropertyException.class)
-                    .isThrownBy(() -> map(lost))
-                    .withMessageContaining("would join the shared service");
-        }
-        assertThatExceptionOfType(InvalidGossipPropertyException.class)
-                .isThrownBy(() -> map("lane=pr-42", "lane-services=orders stock"))
-                .withMessageContaining("not a list of service names");
-        assertThat(map("lane=pr-42", "bind.address=10.0.0.7", "security.key=" + KEY)
-                        .labels())
-                .hasSize(1);
-        for (String name : List.of("PR-42", "feature/x", "-a", "a.b", "a".repeat(64))) {
-            assertThatExceptionOfType(InvalidGossipPropertyException.class)
-                    .isThrownBy(() -> map("lane=" + name))
-                    .withMessageContaining("gossip.discovery.lane is '" + name);
-        }
-        assertThatExceptionOfType(InvalidGossipPropertyException.class)
-                .isThrownBy(() -> map("lane=pr-42", "bind.address=10.0.0.7", "security.mode=none"))
-                .withMessageContaining("lanes need a key");
     }
 
     @Test

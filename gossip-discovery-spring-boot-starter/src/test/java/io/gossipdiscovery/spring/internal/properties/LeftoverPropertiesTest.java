@@ -47,21 +47,20 @@ class LeftoverPropertiesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "spring.cloud.nacos.discovery.namespace, dev, cluster, shop-dev",
-        "spring.cloud.nacos.discovery.group, DEV, lane, mine",
-        "spring.cloud.consul.discovery.default-query-tag, dev, cluster, dev",
-        "spring.cloud.zookeeper.discovery.root, /services/dev, cluster, dev"
+        "spring.cloud.nacos.discovery.namespace, dev, shop-dev",
+        "spring.cloud.nacos.discovery.group, DEV, dev",
+        "spring.cloud.consul.discovery.default-query-tag, dev, dev",
+        "spring.cloud.zookeeper.discovery.root, /services/dev, dev"
     })
-    void aPropertyThatKeptInstancesApartIsNamedAlthoughAClusterIsSet(
-            String old, String value, String replacement, String apart) {
+    void aPropertyThatKeptInstancesApartIsNamedAlthoughAClusterIsSet(String old, String value, String apart) {
         environment.setProperty("gossip.discovery.cluster", "shop");
         environment.setProperty(old, value);
         assertThat(LeftoverProperties.find(environment))
                 .singleElement()
                 .asString()
-                .startsWith(old + " -> cluster or lane");
+                .startsWith(old + " -> cluster");
 
-        environment.setProperty("gossip.discovery." + replacement, apart);
+        environment.setProperty("gossip.discovery.cluster", apart);
         assertThat(LeftoverProperties.find(environment)).isEmpty();
     }
 

@@ -51,7 +51,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "",
             "If the cluster has a key, set it in the environment variable",
             Gossip.KEY_VARIABLE + ", or use --key-file.",
-            "A read-only key is enough, except for agent and the header of a lane."
+            "A read-only key is enough, except for agent."
         },
         subcommands = {
             MembersCommand.class,
@@ -65,7 +65,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
             ReachCommand.class,
             WaitCommand.class,
             CanaryCommand.class,
-            LaneCommand.class,
             DebugCommand.class,
             ReadOnlyKeyCommand.class,
             AgentCommand.class
@@ -196,10 +195,6 @@ public final class Gossip implements Callable<Integer>, SharedOptions {
                 ? command.options().stream().map(OptionSpec::longestName).toList()
                 : List.copyOf(command.subcommands().keySet());
         return "." + Sentences.suggestion(argument, known);
-    }
-
-    void printError(String message) {
-        printError(spec.commandLine(), message);
     }
 
     private static void printError(CommandLine command, String message) {

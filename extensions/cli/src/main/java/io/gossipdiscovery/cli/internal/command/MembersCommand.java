@@ -59,7 +59,6 @@ final class MembersCommand extends ClusterCommand {
         List<Instance> instances = isNameless ? recentlyTerminated.ofNode(member.id()) : member.instances();
         List<String> names =
                 new ArrayList<>(instances.stream().map(Instance::name).toList());
-        member.laneInstances().forEach(it -> names.add(member.withLane(it.name())));
         List<String> linked = sites.stream()
                 .filter(it -> it.links().stream().anyMatch(link -> link.node().equals(member.id())))
                 .map(Site::name)

@@ -50,7 +50,7 @@ final class ServiceExplanation {
         calls = ClusterDiagnosis.of(cluster, view).around(service);
         ReadOnlyRequest.Selections request = new ReadOnlyRequest.Selections(Optional.of(service));
         selections = cluster.ask(
-                view.shared(),
+                view.live(),
                 (reader, node) -> ClusterView.replying(
                         reader.request(node, request).catalog().select(service)));
         List<CatalogEntry> called =
@@ -73,7 +73,7 @@ final class ServiceExplanation {
                 .filter(node -> selections.getOrDefault(node, List.of()).isEmpty())
                 .map(Address::toString)
                 .toList();
-        List<String> silent = view.shared().stream()
+        List<String> silent = view.live().stream()
                 .filter(node -> !selections.containsKey(node))
                 .map(Address::toString)
                 .toList();
@@ -103,7 +103,7 @@ final class ServiceExplanation {
     }
 
     private List<String> headline(List<String> without) {
-        if (selections.isEmpty() && !view.shared().isEmpty()) {
+        if (selections.isEmpty() && !view.live().isEmpty()) {
             return List.of("No node answers at its own address. Run this command inside the cluster's network.");
         }
         String count = "%d of %d nodes would call %s."

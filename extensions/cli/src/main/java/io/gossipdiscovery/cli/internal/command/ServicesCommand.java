@@ -19,7 +19,6 @@ import io.gossipdiscovery.internal.report.metrics.CallGraph.Metrics;
 import io.gossipdiscovery.internal.report.metrics.CallGraph.ServiceMetrics;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
-import io.gossipdiscovery.model.ServiceLane;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -42,7 +41,7 @@ import picocli.CommandLine.Parameters;
             "or if most calls to one fail. Milder problems with calls are only printed.",
             "With a name, the answer is yes if callers can use at least one instance,",
             "unless most calls to it or from it fail.",
-            "Failover to another site does not count. Lanes are listed, but never change the answer."
+            "Failover to another site does not count."
         })
 final class ServicesCommand extends ClusterCommand {
     /** Maximum number of recently stopped instances that are listed for a service. */
@@ -66,10 +65,7 @@ final class ServicesCommand extends ClusterCommand {
             return listAll(catalog, recentlyTerminated, known, found.callGraph())
                     .with(found, PROBLEMS);
         }
-        if (!known.contains(service)
-                && catalog.all(service).isEmpty()
-                && catalog.lanes().keySet().stream()
-                        .allMatch(it -> catalog.inLane(service, it).isEmpty())) {
+        if (!known.contains(service) && catalog.all(service).isEmpty()) {
             return Answer.unknown("No service is called " + service + ".", service, known);
         }
         String name = known.contains(service) ? known.tailSet(service).first() : service;
@@ -117,13 +113,6 @@ final class ServicesCommand extends ClusterCommand {
             boolean isNamed,
             @Nullable CallGraph graph) {
         Table table = table(catalog, recentlyTerminated, services, isNamed);
-        for (var lane : catalog.lanes().entrySet()) {
-            for (var it : lane.getValue().entrySet()) {
-                if (!isNamed || services.stream().anyMatch(it.getKey()::equalsIgnoreCase)) {
-                    addLane(table, new ServiceLane(it.getKey(), lane.getKey()), it.getValue());
-                }
-            }
-        }
         List<Map<String, Object>> rows = table.data();
         List<String> text = new ArrayList<>(table.text());
         if (graph != null && !rows.isEmpty()) {
@@ -216,21 +205,6 @@ final class ServicesCommand extends ClusterCommand {
                             "no: it " + RecentlyTerminatedInstances.how(it)));
         }
         return table;
-    }
-
-    private static void addLane(Table table, ServiceLane name, List<CatalogEntry> entries) {
-        Selection selection = Router.create().selectInLane(entries);
-        for (CatalogEntry it : entries) {
-            Instance instance = it.instance();
-            table.add(
-                    name.toString(),
-                    instance.id(),
-                    ClusterView.address(instance),
-                    ClusterView.status(it),
-                    instance.version(),
-                    where(it),
-                    selection.entries().contains(it) ? "only by lane requests" : called(selection, it));
-        }
     }
 
     private static String where(CatalogEntry entry) {

@@ -28,9 +28,9 @@ final class SettingsCommand extends ClusterCommand {
 
     static Answer compare(ClusterClient cluster, ClusterView view) throws InterruptedException {
         SortedMap<String, NodeReport> answers = new TreeMap<>();
-        cluster.ask(view.shared(), (reader, node) -> reader.request(node, new ReadOnlyRequest.Report()))
+        cluster.ask(view.live(), (reader, node) -> reader.request(node, new ReadOnlyRequest.Report()))
                 .forEach((node, report) -> answers.put(node.toString(), report));
-        List<String> missing = view.shared().stream()
+        List<String> missing = view.live().stream()
                 .map(Address::toString)
                 .filter(node -> !answers.containsKey(node))
                 .toList();

@@ -6,12 +6,10 @@ import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.RecentlyTerminatedInstances;
 import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
-import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.report.Sentences;
 import io.gossipdiscovery.internal.report.answers.NodeSelections;
 import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.ServiceLane;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -57,12 +54,6 @@ final class WaitCommand extends ClusterCommand {
     private String version = "";
 
     @Option(
-            names = "--lane",
-            paramLabel = "LANE",
-            description = "Count the instances in this lane instead of the shared ones")
-    private @Nullable String lane;
-
-    @Option(
             names = "--seen-by",
             paramLabel = "all|one",
             defaultValue = "all",
@@ -78,9 +69,6 @@ final class WaitCommand extends ClusterCommand {
 
     @Override
     Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
-        if (lane != null && !ServiceLane.isName(lane)) {
-            throw gossip.wrongUsage("--lane is not the name of a lane. " + ServiceLane.NAME_RULE);
-        }
         long deadline = System.nanoTime() + Duration.ofSeconds(timeout).toNanos();
         while (true) {
             boolean isLast = System.nanoTime() >= deadline;
@@ -102,12 +90,7 @@ final class WaitCommand extends ClusterCommand {
     private Answer count(ClusterClient cluster, boolean isLast)
             throws ClusterClient.NoAnswerException, InterruptedException {
         ClusterView first = cluster.view(Optional.of(service));
-        // A sleeping laptop in some other lane must not hold up a deployment.
-        List<Address> all = first.members().stream()
-                .filter(it -> it.status().isLive()
-                        && it.lane().filter(name -> !name.equals(lane)).isEmpty())
-                .map(it -> it.id().address())
-                .toList();
+        List<Address> all = first.live();
         List<Address> callers = seenBy == SeenBy.ALL ? all : List.of(first.node());
         ReadOnlyRequest.Selections request = new ReadOnlyRequest.Selections(Optional.of(service));
         Map<Address, NodeSelections> views = seenBy == SeenBy.ALL
@@ -128,10 +111,7 @@ final class WaitCommand extends ClusterCommand {
                 text.add(caller + " knows new nodes, which were not asked yet");
             }
         }
-        if (isLast
-                && lane == null
-                && !byCount.isEmpty()
-                && views.values().stream().noneMatch(this::knowsService)) {
+        if (isLast && !byCount.isEmpty() && views.values().stream().noneMatch(this::knowsService)) {
             SortedSet<String> known =
                     RecentlyTerminatedInstances.of(cluster, first).services(first);
             text.add(
@@ -146,11 +126,7 @@ final class WaitCommand extends ClusterCommand {
         if (isYes) {
             text.add("%d of %d nodes would call at least %d %s of %s"
                     .formatted(
-                            callers.size(),
-                            all.size(),
-                            instances,
-                            instances == 1 ? "instance" : "instances",
-                            lane == null ? service : service + " in the lane " + lane));
+                            callers.size(), all.size(), instances, instances == 1 ? "instance" : "instances", service));
         }
         return new Answer(isYes, data, text);
     }
@@ -164,9 +140,7 @@ final class WaitCommand extends ClusterCommand {
      * as a last resort or by failover do not count.
      */
     private long count(NodeSelections view) {
-        Selection selection = lane == null
-                ? view.catalog().select(service)
-                : Router.create().selectInLane(view.catalog().inLane(service, lane));
+        Selection selection = view.catalog().select(service);
         return selection.isLastResort() || selection.failover().isPresent()
                 ? 0
                 : selection.entries().stream()

@@ -8,7 +8,6 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
-import io.gossipdiscovery.model.NodeMetadata;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.reflect.Proxy;
@@ -161,24 +160,6 @@ public final class TestCluster implements AutoCloseable {
                 .seeds(address(0).toString());
         RunningNode node = RunningNode.start(config, List.of(), Network.SOCKETS);
         node.register(instance);
-        return node;
-    }
-
-    /** Starts a node in a lane, which the caller must close. */
-    RunningNode startInLane(String service, String lane) {
-        NodeConfig config = NodeConfig.local()
-                .cluster("test")
-                .bind("127.0.0.1", 0)
-                .labels(Map.of(NodeMetadata.LANE, lane))
-                .seeds(address(0).toString());
-        RunningNode node = RunningNode.start(key.isEmpty() ? config : config.key(key), List.of(), Network.SOCKETS);
-        node.register(Instance.of(
-                service,
-                service + "-" + ++started,
-                "127.0.0.1",
-                node.self().address().port()));
-        await(() -> nodes.stream()
-                .noneMatch(it -> it.catalog().inLane(service, lane).isEmpty()));
         return node;
     }
 

@@ -46,7 +46,6 @@ export interface ClusterDescriptor {
     members?: MemberDescriptor[];
     services?: Record<string, InstanceDescriptor[]>;
     absent?: ServiceDescriptor[];
-    lanes?: LaneDescriptor[];
     sites?: SitesDescriptor;
     events?: EventDescriptor[];
     counters?: Record<string, number>;
@@ -256,12 +255,6 @@ export type InstanceStatus =
     | 'OUT_OF_SERVICE'
     | 'DOWN'
     | 'UNKNOWN';
-
-export interface LaneDescriptor {
-    service: string;
-    lane: string;
-    instances: InstanceDescriptor[];
-}
 
 export interface LinkDescriptor {
     name: string;

@@ -59,7 +59,6 @@ export interface Cluster {
     instances: Instance[];
     services: string[]; // the names, also of the absent ones
     absent: AbsentService[];
-    lanes: json.LaneDescriptor[];
     home?: string; // the name of this site, if it has links
     homeWeight: number; // below 100 if this site is drained
     sites: json.SiteDescriptor[]; // the other ones

@@ -113,12 +113,12 @@ export function isAboutCalls({ kind, affected }) {
 }
 
 /**
- * Returns a sentence such as "None of 1,240 requests failed in the last minute." Lanes do not count.
+ * Returns a sentence such as "None of 1,240 requests failed in the last minute."
  *
  * @param {CallGraph} [graph]
  */
 export function measuredText(graph) {
-    const all = graph?.services.filter(it => !it.service.includes('@')) ?? [];
+    const all = graph?.services ?? [];
     /** @param {'calls' | 'errors'} name */
     const sum = name => all.reduce((total, it) => total + it.lastMinute[name], 0);
     const calls = `${graph && graph.asked < graph.members ? 'about ' : ''}${countOf(sum('calls'), 'request')}`;

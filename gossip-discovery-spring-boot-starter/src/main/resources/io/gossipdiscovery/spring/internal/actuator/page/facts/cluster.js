@@ -28,7 +28,7 @@ export function readCluster(report) {
     };
     const self = /** @type {Member} */ (byAddress.get(report.self.address));
     const live = members.filter(member => member.status !== 'DEAD');
-    const withoutServices = live.filter(member => !member.services.length && !member.labels['gossip.lane']);
+    const withoutServices = live.filter(member => !member.services.length);
     const callers = withoutServices.filter(
         member => Date.parse(report.time) - member.started > TIME_TO_ANNOUNCE,
     );
@@ -55,7 +55,6 @@ export function readCluster(report) {
         instances,
         services: Object.keys(report.services),
         absent: report.absent.map(it => ({ ...it, since: toTime(it.since), failingSince: toTime(it.failingSince) })),
-        lanes: report.lanes ?? [],
         home: report.sites?.home,
         homeWeight: report.sites?.homeWeight ?? 100,
         sites: report.sites?.others ?? [],

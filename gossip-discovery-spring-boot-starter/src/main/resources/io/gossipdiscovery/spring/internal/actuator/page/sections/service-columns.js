@@ -7,7 +7,6 @@ import { registrarText, shapeOf, stateText } from '../facts/states.js';
 import { duration } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 import { drawCallsTo } from './charts.js';
-import { drawLanes, lanesOf } from './lanes.js';
 import { inPlaces, tileName } from './tiles.js';
 import { canTry } from './try-it.js';
 
@@ -49,7 +48,6 @@ function drawColumn(view, service, all) {
                 ${isOwn && all.length === 1 && canTry(view) && html`
                     <li><span class="expected"></span><span class="soft">Your second instance appears here</span></li>`}
             </ul>
-            ${drawLanes(view.report, lanesOf(view.cluster, service))}
         </div>`;
 }
 

@@ -6,7 +6,6 @@ import { shapeOf } from '../facts/states.js';
 import { countOf } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 import { drawCharts, drawSeverity } from './charts.js';
-import { drawLanes, laneName, lanesOf } from './lanes.js';
 import { MAX_LINES } from './not-called.js';
 import { problemSentence } from './problems.js';
 
@@ -21,7 +20,6 @@ export function drawServicePanel(view) {
     }
     const instances = cluster.instances.filter(it => isSameName(it.service, service));
     const problems = problemsOf(diagnosis, [service]).map(it => problemSentence(it, cluster));
-    const lanes = cluster.lanes.filter(it => laneName(it) === service).concat(lanesOf(cluster, service));
     const faulty = instances.filter(it => it.faults.length);
     return html`
         <aside aria-labelledby="panel-title">
@@ -34,7 +32,6 @@ export function drawServicePanel(view) {
                 ${problems.map(({ fact, effect }) => html`<p>${fact} <span class="soft">${effect}</span></p>`)}
                 ${callGraph && drawCharts(view, callGraph, instances)}
                 ${callGraph ? drawPicture(view, callGraph, instances) : html`<p class="soft">The calls are unknown.</p>`}
-                ${drawLanes(view.report, lanes, lanes.length)}
                 ${faulty.length > 0 && html`
                     <h3>What callers report</h3>
                     <ul class="hints">
@@ -59,15 +56,13 @@ export function drawServicePanel(view) {
  * @param {Instance[]} instances
  */
 function drawPicture(view, graph, instances) {
-    const { service, cluster, report, now } = view;
-    const lane = cluster.lanes.find(it => laneName(it) === service);
-    const names = [service, ...lanesOf(cluster, service).map(laneName)];
-    const callers = graph.edges.filter(it => names.some(name => isSameName(it.service, name)));
+    const { service, report, now } = view;
+    const callers = graph.edges.filter(it => isSameName(it.service, service));
     // An application with several services calls under the name of its first one.
     const applications = [service, ...new Set(instances.flatMap(it => it.member.services.slice(0, 1)))];
     const callees = graph.edges.filter(it => applications.some(name => isSameName(it.caller, name)));
     const since = knownSince(graph, now);
-    const running = (lane?.instances.filter(it => it.callable) ?? instances.filter(it => it.state !== 'DEAD')).length;
+    const running = instances.filter(it => it.state !== 'DEAD').length;
     return html`
         <div class="topology">
             <div class="callers">
@@ -96,19 +91,18 @@ function drawPicture(view, graph, instances) {
  * @param {(edge: Edge) => string} nameOf returns the end of the arrow that is not the shown service
  * @param {View} view
  */
-function drawArrows(edges, nameOf, { service: shown, report, now }) {
+function drawArrows(edges, nameOf, { report, now }) {
     const sorted = edges.toSorted((a, b) => Number(!a.failing) - Number(!b.failing));
     return edges.length > 0 && html`
         <ul>
             ${sorted.map(edge => {
                 const [rate, failed] = edgeFigures(edge, now);
                 const color = edge.failing ? colorOf(report, edge.service) : '';
-                const lane = ![shown, nameOf(edge)].includes(edge.service) && edge.service.split('@')[1];
                 return html`
-                    <li key=${`${edge.caller} ${edge.service}`} data-service=${nameOf(edge)} class=${color ? `fails ${color}` : edge.lastMinute.calls ? '' : 'idle'}>
+                    <li key=${nameOf(edge)} data-service=${nameOf(edge)} class=${color ? `fails ${color}` : edge.lastMinute.calls ? '' : 'idle'}>
                         <button class="plain">${nameOf(edge)}</button>
                         <span class="arrow">${drawSeverity(color)}</span>
-                        <small>${lane && html`<b>to lane ${lane}</b>, `}${rate}</small>
+                        <small>${rate}</small>
                         <small>${edge.failing ? html`<b>${failed}</b>` : failed}</small>
                         <small>${edge.members > 1 && `from ${countOf(edge.members, 'instance')}`}</small>
                     </li>`;

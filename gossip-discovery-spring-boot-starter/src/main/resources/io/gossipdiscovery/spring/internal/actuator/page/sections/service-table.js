@@ -7,7 +7,6 @@ import { shapeOf, STATES } from '../facts/states.js';
 import { countOf } from '../facts/text.js';
 import { drawShape, html, memoize } from '../lib/draw.js';
 import { drawCallsTo } from './charts.js';
-import { drawLanes, lanesOf } from './lanes.js';
 import { inPlaces, tileName } from './tiles.js';
 
 /** @import { FailoverDescriptor } from '../endpoint.js' */
@@ -68,7 +67,6 @@ export function drawServiceTable(view, rows) {
                             <td role="cell" class="calls">${drawCallsTo(report, service)}</td>
                             ${all.length ? cells.get(service) : drawAbsent(cluster.absent.find(it => it.name === service))}
                             ${all.length > 0 && drawFailover(cluster.failovers.get(service))}
-                            ${drawLaneCell(view, service)}
                         </tr>`)}
                 </tbody>
             </table>
@@ -142,15 +140,6 @@ function drawAbsent(service) {
 /** @param {FailoverDescriptor | undefined} failover */
 function drawFailover(failover) {
     return failover && drawWords(failoverState(failover));
-}
-
-/**
- * @param {View} view
- * @param {string} service
- */
-function drawLaneCell({ cluster, report }, service) {
-    const lanes = drawLanes(report, lanesOf(cluster, service));
-    return lanes && html`<td role="cell" class="with-lanes">${lanes}</td>`;
 }
 
 /** @param {{ shape: string, text: string }} state */

@@ -8,7 +8,6 @@ import { html, memoize } from '../lib/draw.js';
 import { drawServiceColumns } from './service-columns.js';
 import { drawServiceTable } from './service-table.js';
 
-/** @import { LaneDescriptor } from '../endpoint.js' */
 /** @import { AbsentService, Instance, Layout, Row, View } from '../types.js' */
 
 const MAX_FEW = 12;
@@ -29,7 +28,7 @@ export function layoutFor(instances, absent) {
 
 /** @param {View} view */
 export function drawServices(view) {
-    const rows = rowsOf(view.instances, view.absent, view.query ? undefined : view.cluster.lanes);
+    const rows = rowsOf(view.instances, view.absent);
     const graph = view.report.callGraph;
     return html`
         ${view.layout === 'few' ? drawServiceColumns(view, rows) : drawServiceTable(view, rows)}
@@ -43,13 +42,11 @@ export function drawServices(view) {
 /**
  * Returns [service, instances] by name. Members without a service come last.
  *
- * @type {(instances: Instance[], absent: AbsentService[], lanes?: LaneDescriptor[]) => Row[]}
+ * @type {(instances: Instance[], absent: AbsentService[]) => Row[]}
  */
-const rowsOf = memoize((instances, absent, lanes = []) => {
+const rowsOf = memoize((instances, absent) => {
     const rows = Map.groupBy(instances, it => it.service);
     absent.forEach(({ name }) => rows.set(name, rows.get(name) ?? []));
-    const shared = new Set([...rows.keys()].map(name => name.toLowerCase()));
-    lanes.filter(it => !shared.has(it.service)).forEach(it => rows.set(it.service, []));
     return [...rows].sort(([a], [b]) => Number(!a) - Number(!b) || compareNames(a, b));
 });
 
