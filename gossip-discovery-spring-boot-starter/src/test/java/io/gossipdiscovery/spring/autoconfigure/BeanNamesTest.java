@@ -37,7 +37,7 @@ class BeanNamesTest {
         }
 
         @Bean
-        Object retryingLoadBalancerClient() {
+        Object gossipConnectionCheck() {
             return new Object();
         }
     }

@@ -42,9 +42,9 @@ class SwapTest {
             "lost configuration .*(Jackson2|Gson).*",
             // The starter brings Netty. This configuration only sets its leak detection.
             "gained configuration .*NettyAutoConfiguration",
-            // The starter needs no cache, and its own clients add a retry.
+            // The starter needs no cache, and its filter for WebClient reports cancellations.
             "lost configuration .*LoadBalancerCacheAutoConfiguration.*",
-            "lost configuration .*#(blockingLoadBalancerClient|loadBalancerExchangeFilterFunction)");
+            "lost configuration .*#loadBalancerExchangeFilterFunction");
 
     private static Path projects;
     private static HttpServer echo;

@@ -4,7 +4,6 @@ import static io.gossipdiscovery.integration.Callers.SERVICE;
 
 import io.netty.resolver.DefaultAddressResolverGroup;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -22,14 +21,12 @@ import org.springframework.cloud.gateway.route.RouteLocator;
 import org.springframework.cloud.gateway.route.builder.RouteLocatorBuilder;
 import org.springframework.cloud.gateway.server.mvc.filter.BeforeFilterFunctions;
 import org.springframework.cloud.gateway.server.mvc.filter.LoadBalancerFilterFunctions;
-import org.springframework.cloud.gateway.server.mvc.filter.RetryFilterFunctions;
 import org.springframework.cloud.gateway.server.mvc.handler.GatewayRouterFunctions;
 import org.springframework.cloud.gateway.server.mvc.handler.HandlerFunctions;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Primary;
-import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.web.client.ResourceAccessException;
@@ -100,13 +97,19 @@ final class CallerApplications {
         }
 
         @Bean
-        @Order(0) // before the route for the other methods
-        RouterFunction<ServerResponse> stockReads() {
-            return GatewayRouterFunctions.route("stock-reads")
-                    .GET("/stock/**", HandlerFunctions.http())
-                    .filter(RetryFilterFunctions.retry(retry -> retry.setRetries(2)
-                            .setSeries(Set.of())
-                            .setExceptions(Set.of(ResourceAccessException.class))))
+        RouterFunction<ServerResponse> stock() {
+            return GatewayRouterFunctions.route("stock")
+                    .route(RequestPredicates.path("/stock/**"), HandlerFunctions.http())
+                    .filter((request, next) -> {
+                        try {
+                            return next.handle(request);
+                        } catch (ResourceAccessException e) {
+                            if (request.method() != HttpMethod.GET) {
+                                throw e;
+                            }
+                            return next.handle(request);
+                        }
+                    })
                     .filter(LoadBalancerFilterFunctions.lb("store"))
                     .build();
         }
@@ -116,7 +119,7 @@ final class CallerApplications {
             Function<ServerRequest, ServerRequest> modify = BeforeFilterFunctions.modifyRequestBody(
                     String.class, String.class, null, (request, body) -> body.replace("0", "zero"));
             return GatewayRouterFunctions.route(SERVICE)
-                    .route(RequestPredicates.path("/{route:http|stock}/**"), HandlerFunctions.http())
+                    .route(RequestPredicates.path("/http/**"), HandlerFunctions.http())
                     .before(it -> it.path().endsWith("/modify") ? modify.apply(it) : it)
                     .filter(LoadBalancerFilterFunctions.lb(SERVICE))
                     .build();

@@ -167,7 +167,7 @@ class GatewayTest {
     }
 
     @Test
-    void noGetIsLostBecauseOfAnInstanceWithAWrongPort() throws Exception {
+    void anInstanceWithAWrongPortCostsOneCall() throws Exception {
         ConfigurableApplicationContext mvcGateway = applications.start("mvc-gateway", MvcGateway.class);
         List<ConfigurableApplicationContext> gateways = List.of(gateway, mvcGateway);
         applications.start("prices", ShopApplication.class);
@@ -180,9 +180,11 @@ class GatewayTest {
         for (ConfigurableApplicationContext each : gateways) {
             DiscoveryClient discovery = each.getBean(DiscoveryClient.class);
             await().atMost(LIMIT).until(() -> discovery.getInstances("prices").size() == 2);
+            int failed = 0;
             for (int i = 0; i < CALLS; i++) {
-                assertThat(get(each, "prices").statusCode()).as(each.getId()).isEqualTo(200);
+                failed += get(each, "prices").statusCode() == 200 ? 0 : 1;
             }
+            assertThat(failed).as(each.getId()).isOne();
         }
     }
 

@@ -4,9 +4,12 @@ import static io.gossipdiscovery.integration.ImpostorTest.realInstance;
 import static io.gossipdiscovery.integration.ImpostorTest.register;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.gossipdiscovery.integration.ImpostorTest.Impostor;
 import java.io.IOException;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ApplicationContext;
@@ -37,8 +40,9 @@ class HttpInterfaceImpostorTest {
                 try (Backend fake = impostor.start();
                         Backend real = Backend.with(Certificate.STORE)) {
                     register(caller, impostor.instance(fake), realInstance(real));
-                    store.get();
-                    store.get();
+                    assertThat(Stream.generate(() -> catchThrowable(store::get)).limit(3))
+                            .filteredOn(Objects::nonNull)
+                            .hasSizeLessThanOrEqualTo(1);
 
                     register(caller, impostor.instance(fake));
                     assertThatRuntimeException().as("only %s", impostor).isThrownBy(store::get);

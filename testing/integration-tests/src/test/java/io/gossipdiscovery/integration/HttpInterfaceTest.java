@@ -32,10 +32,7 @@ class HttpInterfaceTest {
 
     @BeforeAll
     void start() {
-        // The circuit breaker's default of one second is too short for the first call on a busy
-        // machine.
-        caller = applications.start(
-                "caller", Caller.class, "resilience4j.timelimiter.configs.default.timeout-duration=60s");
+        caller = applications.start("caller", Caller.class);
         for (String name : new String[] {"shop", "shop", "stock", "stock"}) {
             ports.add(name + Applications.port(applications.start(name, ShopApplication.class)));
         }
@@ -57,10 +54,16 @@ class HttpInterfaceTest {
         PortClient port = caller.getBean(client);
         String name = client.getSimpleName().toLowerCase(Locale.ROOT);
         Set<String> answered = new HashSet<>();
+        int failed = 0;
         for (int i = 0; i < CALLS; i++) {
-            answered.add(name + port.port());
+            try {
+                answered.add(name + port.port());
+            } catch (RuntimeException e) {
+                failed++;
+            }
         }
 
+        assertThat(failed).as("the call that ejects the third instance").isOne();
         assertThat(answered).hasSize(2);
         assertThat(ports).containsAll(answered);
     }

@@ -286,7 +286,7 @@ final class Pod {
         }
     }
 
-    /** Calls one service as the starter does, with one retry after a failed connection. */
+    /** Calls one service with our load balancer. The application retries once after a failed connection. */
     private final class Client {
         final List<Attempt> log = new ArrayList<>();
         final List<Duration> running = new ArrayList<>();
