@@ -17,6 +17,8 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.gossipdiscovery.config.DisseminationMode;
+import io.gossipdiscovery.internal.catalog.PriorityOrder;
+import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.UserEvent;
@@ -37,9 +39,9 @@ class ArchitectureTest {
             "",
             "internal.client",
             "internal.node",
+            "internal.calls",
             "internal.report",
             "internal.catalog",
-            "internal.balancer",
             "internal.transport",
             "internal.swim",
             "internal.config",
@@ -104,10 +106,11 @@ class ArchitectureTest {
     void theBalancerKnowsNoCatalog() {
         noClasses()
                 .that()
-                .resideInAPackage("..internal.balancer")
+                .resideInAPackage("..calls.balancer")
                 .should()
-                .dependOnClassesThat()
-                .resideInAPackage("..catalog..")
+                .dependOnClassesThat(JavaClass.Predicates.resideInAPackage("..catalog..")
+                        .and(DescribedPredicate.not(
+                                JavaClass.Predicates.belongToAnyOf(Target.class, PriorityOrder.class))))
                 .check(CLASSES);
     }
 
@@ -196,7 +199,7 @@ class ArchitectureTest {
     void theCatalogAndTheBalancerHaveNoClockNoThreadAndNoIo() {
         noClasses()
                 .that()
-                .resideInAnyPackage("..internal.catalog", "..internal.balancer")
+                .resideInAnyPackage("..internal.catalog", "..internal.calls.balancer")
                 .should()
                 .callMethodWhere(target(nameMatching("nanoTime|currentTimeMillis|now|random")))
                 .orShould()

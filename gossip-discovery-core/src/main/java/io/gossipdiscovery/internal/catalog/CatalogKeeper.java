@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,7 @@ public final class CatalogKeeper {
 
     private CatalogSnapshot catalog = CatalogSnapshot.empty();
     private final RegistrationIndex registrations = new RegistrationIndex();
+    private final List<Caller> callers = new CopyOnWriteArrayList<>();
     private final SiteLinks links = new SiteLinks();
     private final UnconfirmedInstances unconfirmed = new UnconfirmedInstances(registrations, links);
     private final PortCheckScheduler checks = new PortCheckScheduler(catalog.lookups);
@@ -65,7 +67,11 @@ public final class CatalogKeeper {
         return catalog.lookups;
     }
 
-    /** Returns the schedule of the port checks, to which load balancers are added. */
+    /** Returns the callers on this node. Any thread may read and change the list. */
+    public List<Caller> callers() {
+        return callers;
+    }
+
     public PortCheckScheduler checks() {
         return checks;
     }
@@ -129,13 +135,13 @@ public final class CatalogKeeper {
         boolean isBatchOver = Math.abs(nowNanos - sweptNanos) >= BATCH_NANOS;
         if (isBatchOver) {
             services.addAll(unconfirmed.sweep(this::isClosed, this::isAlive));
-            checks.sweep(peers());
+            checks.sweep(peers(), callers);
             sweptNanos = nowNanos;
         }
         if (!services.isEmpty() || ports.hasChanges() && (isBatchOver || !checks.isBusy())) {
             publish(services);
         }
-        return checks.start();
+        return checks.start(callers);
     }
 
     /** Returns in how many nanoseconds to call {@link #advance} again, if anything is pending. */
@@ -172,8 +178,8 @@ public final class CatalogKeeper {
         if (it.instance.canBeProbed() && !ports.isFailing(it.target)) {
             return true;
         }
-        for (PortCheckScheduler.NamedBalancer source : checks.balancers()) {
-            if (source.balancer().hasSucceededSince(it.target, sweptNanos)) {
+        for (Caller caller : callers) {
+            if (caller.hasSucceededSince(it.target, sweptNanos)) {
                 return true;
             }
         }

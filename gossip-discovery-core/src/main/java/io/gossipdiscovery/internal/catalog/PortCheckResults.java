@@ -1,6 +1,5 @@
 package io.gossipdiscovery.internal.catalog;
 
-import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import java.util.ArrayList;

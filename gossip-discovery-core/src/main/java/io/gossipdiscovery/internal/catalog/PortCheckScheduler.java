@@ -1,8 +1,6 @@
 package io.gossipdiscovery.internal.catalog;
 
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.CheckRequest;
-import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.Caller.WantedCheck;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.ServiceName;
@@ -18,9 +16,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * unconfirmed instances and for those that a load balancer has ejected.
  *
  * <p>A check must not harm what it checks. MariaDB, for example, blocks a host after 100
- * connections without a login. So a port is checked every second only while a load balancer of this
+ * connections without a login. So a port is checked every second only while a {@link Caller} on this
  * node calls its service. Otherwise it is checked at once, and then after pauses that keep
  * doubling. A mere suspect is not checked at all unless its service was called or looked up lately,
  * because an overload causes many suspicions.
@@ -66,7 +62,6 @@ public final class PortCheckScheduler {
     /** In a cluster with more nodes than this, the interval grows with their number. */
     private static final int CHECKS_PER_SECOND = 50;
 
-    private final List<NamedBalancer> balancers = new CopyOnWriteArrayList<>();
     private final RecentLookups lookups;
 
     /** All schedules, including those that are only remembered. */
@@ -96,36 +91,6 @@ public final class PortCheckScheduler {
     /** The checks that have started and not ended. */
     private final Map<Check, Schedule> running = new IdentityHashMap<>();
 
-    /**
-     * A load balancer of this node.
-     *
-     * @param service the name that it calls, such as {@code orders} or {@code orders--west}
-     * @param checked gets the result of each check that the balancer has asked for
-     * @param hasFallenBack whether its latest call went to a fallback address, although gossip has
-     *     known instances of the service. It must not block
-     */
-    public record NamedBalancer(
-            String service, Balancer<?> balancer, CheckListener checked, BooleanSupplier hasFallenBack) {
-        /** Describes a load balancer that ejects nothing, and so asks for no checks. */
-        public NamedBalancer(String service, Balancer<?> balancer) {
-            this(service, balancer, (check, failure) -> true, () -> false);
-        }
-    }
-
-    /** Completes the check of a load balancer. It never runs on the event loop, so it may block. */
-    @FunctionalInterface
-    public interface CheckListener {
-
-        /**
-         * Adds a TLS handshake if the request needs one, passes the result to {@link
-         * Balancer#checked}, and returns whether the instance has passed.
-         *
-         * @param failure why the node could not connect. It is null after a success, and if the
-         *     attempt says nothing about the instance, for example because calls use a proxy
-         */
-        boolean checked(BalancerCheck check, @Nullable Throwable failure);
-    }
-
     /** One attempt to connect. Report its end exactly once. */
     public sealed interface Check {
         Target target();
@@ -144,7 +109,7 @@ public final class PortCheckScheduler {
     }
 
     /** The check that a load balancer has asked for. */
-    public record BalancerCheck(NamedBalancer source, CheckRequest request, long startNanos) implements Check {
+    public record BalancerCheck(WantedCheck request, long startNanos) implements Check {
         @Override
         public Target target() {
             return request.target();
@@ -168,7 +133,7 @@ public final class PortCheckScheduler {
         List<Registration> instances = List.of();
 
         @Nullable
-        CheckRequest request;
+        WantedCheck request;
 
         boolean isRunning;
         boolean isCalled;
@@ -194,11 +159,6 @@ public final class PortCheckScheduler {
 
     PortCheckScheduler(RecentLookups lookups) {
         this.lookups = lookups;
-    }
-
-    /** Returns the load balancers of this node. Any thread may read and change the list. */
-    public List<NamedBalancer> balancers() {
-        return balancers;
     }
 
     /** Sets the time for the calls that follow. */
@@ -234,10 +194,8 @@ public final class PortCheckScheduler {
 
     /** Gives a schedule its place in the queue, or takes it out if it needs no check now. */
     private void plan(Schedule it) {
-        CheckRequest request = it.request;
-        boolean isCalled = it.key.owner instanceof NamedBalancer source
-                && request != null
-                && source.balancer.window().isInUse(nowNanos);
+        WantedCheck request = it.request;
+        boolean isCalled = it.key.owner instanceof Caller source && request != null && source.isActive(nowNanos);
         boolean isNeeded = request != null;
         // An index avoids allocating an iterator in each sweep.
         for (int i = 0; i < it.instances.size(); i++) {
@@ -271,11 +229,11 @@ public final class PortCheckScheduler {
      *
      * @param peers the number of other nodes, which may be checking the same ports
      */
-    void sweep(int peers) {
+    void sweep(int peers, List<Caller> callers) {
         intervalNanos = Math.min(FRESH_NANOS, INTERVAL_NANOS * Math.max(CHECKS_PER_SECOND, peers) / CHECKS_PER_SECOND);
-        called = balancers.stream()
-                .filter(it -> it.balancer.window().isInUse(nowNanos))
-                .map(it -> ServiceName.parse(it.service).service().toLowerCase(Locale.ROOT))
+        called = callers.stream()
+                .filter(it -> it.isActive(nowNanos))
+                .map(it -> ServiceName.parse(it.service()).service().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
         schedules.values().removeIf(this::mayForget);
         schedules.values().forEach(this::plan);
@@ -296,8 +254,8 @@ public final class PortCheckScheduler {
     }
 
     /** Returns the checks that should start now: the urgent ones, and then the longest overdue. */
-    List<Check> start() {
-        readBalancers();
+    List<Check> start(List<Caller> callers) {
+        readWantedChecks(callers);
         List<Check> started = new ArrayList<>();
         while (hasDueCheck() && running.size() < (queue.first().isUrgent ? MAX_RUNNING : MAX_RUNNING / 2)) {
             Schedule it = queue.first();
@@ -313,19 +271,19 @@ public final class PortCheckScheduler {
 
     private Check checkOf(Schedule it) {
         if (it.request != null) {
-            return new BalancerCheck((NamedBalancer) it.key.owner, it.request, nowNanos);
+            return new BalancerCheck(it.request, nowNanos);
         }
         Registration first = it.instances.get(0);
         Optional<NodeId> node = first.external == null ? Optional.of(first.node) : Optional.empty();
         return new InstanceCheck(first.instance, node, nowNanos);
     }
 
-    private void readBalancers() {
+    private void readWantedChecks(List<Caller> callers) {
         List<Schedule> before = List.copyOf(ofBalancers);
         before.forEach(it -> it.request = null);
         ofBalancers.clear();
-        for (NamedBalancer source : balancers) {
-            for (CheckRequest request : source.balancer.wantedChecks()) {
+        for (Caller source : callers) {
+            for (WantedCheck request : source.wantedChecks()) {
                 Schedule it = scheduleOf(new Key(request.target(), source));
                 it.request = request;
                 ofBalancers.add(it);

@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.catalog;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;

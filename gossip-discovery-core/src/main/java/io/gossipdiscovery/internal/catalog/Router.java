@@ -19,9 +19,6 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Selection;
-import io.gossipdiscovery.internal.balancer.PriorityLevel;
-import io.gossipdiscovery.internal.balancer.Snapshot;
-import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.PortCheckResults.Verdict;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -200,7 +197,7 @@ public final class Router {
         elsewhere.forEach(
                 (entry, state) -> add(candidates, entry, state, entry.site().orElseThrow()));
 
-        List<Candidate<CatalogEntry>> called = PriorityLevel.preferred(candidates, it -> it);
+        List<Candidate<CatalogEntry>> called = PriorityOrder.preferred(candidates, it -> it);
         Optional<Failover> failover = called.stream()
                 .findFirst()
                 .filter(it -> !it.site().isEmpty())
@@ -293,28 +290,29 @@ public final class Router {
      * Returns a copy of a selection that shows where a load balancer actually sends calls. It
      * leaves out the instances that are ejected, and reflects a failover because of failing calls.
      *
-     * @param balancer the state of the load balancer, which must have the candidates of this
-     *     selection
+     * @param ejected the addresses that the load balancer has ejected
+     * @param inUse the addresses to which it sends calls
      */
-    public static Selection explain(Selection selection, Snapshot balancer) {
+    public static Selection explain(
+            Selection selection, Set<Target> ejected, Set<Target> inUse, Optional<Failover> failover) {
         Map<CatalogEntry, InstanceState> here = new LinkedHashMap<>(selection.leftOut());
         Map<CatalogEntry, InstanceState> elsewhere = new LinkedHashMap<>(selection.remoteLeftOut());
         List<Candidate<CatalogEntry>> called = new ArrayList<>();
         for (Candidate<CatalogEntry> it : selection.candidates()) {
             Target target = Target.of(it.instance().instance());
             Map<CatalogEntry, InstanceState> states = it.site().isEmpty() ? here : elsewhere;
-            if (balancer.ejections().containsKey(target)) {
+            if (ejected.contains(target)) {
                 states.put(it.instance(), EJECTED);
             } else if (it.priority() == Priority.LAST_RESORT && it.site().isEmpty()) {
                 states.putIfAbsent(it.instance(), it.instance().state());
             } else {
                 states.putIfAbsent(it.instance(), FAILING);
             }
-            if (balancer.called().contains(target)) {
+            if (inUse.contains(target)) {
                 called.add(it);
             }
         }
-        return selectionOf(selection.candidates(), called, here, elsewhere, balancer.failover());
+        return selectionOf(selection.candidates(), called, here, elsewhere, failover);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
+import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
@@ -85,9 +86,9 @@ public final class CatalogDriver implements MemberListener {
         return members.withProblems();
     }
 
-    /** Returns the load balancers of this node. Any thread may change the list. */
-    public List<PortCheckScheduler.NamedBalancer> balancers() {
-        return keeper.checks().balancers();
+    /** Returns the callers on this node. Any thread may change the list. */
+    public List<Caller> callers() {
+        return keeper.callers();
     }
 
     /** Makes the next {@link #run} look for checks that are due, even if nothing has changed. */

@@ -1,16 +1,15 @@
 package io.gossipdiscovery.internal.node;
 
+import io.gossipdiscovery.internal.calls.diagnosis.CallSurvey;
+import io.gossipdiscovery.internal.calls.diagnosis.CanaryCheck;
+import io.gossipdiscovery.internal.calls.diagnosis.Diagnoser;
+import io.gossipdiscovery.internal.calls.diagnosis.Diagnosis;
+import io.gossipdiscovery.internal.calls.metrics.CallGraph.Gap;
+import io.gossipdiscovery.internal.calls.metrics.CallReport;
+import io.gossipdiscovery.internal.calls.metrics.LocalCalls;
 import io.gossipdiscovery.internal.report.SharedResult;
-import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
-import io.gossipdiscovery.internal.report.diagnosis.CallSurvey;
-import io.gossipdiscovery.internal.report.diagnosis.CanaryCheck;
-import io.gossipdiscovery.internal.report.diagnosis.Diagnoser;
-import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.internal.report.history.Observations;
 import io.gossipdiscovery.internal.report.history.TerminatedInstance;
-import io.gossipdiscovery.internal.report.metrics.CallGraph.Gap;
-import io.gossipdiscovery.internal.report.metrics.CallReport;
-import io.gossipdiscovery.internal.report.metrics.LocalCalls;
 import io.gossipdiscovery.messaging.QueryResponses;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
@@ -49,7 +48,7 @@ final class DiagnosisSource {
 
     DiagnosisSource(Node node) {
         this.node = node;
-        local = new LocalCalls(node.view().driver().balancers());
+        local = new LocalCalls(node.view().driver().callers());
     }
 
     /** Answers {@link #QUERY}, unless it is malformed. */

@@ -4,18 +4,19 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
+import io.gossipdiscovery.internal.calls.NamedBalancer;
+import io.gossipdiscovery.internal.calls.diagnosis.Diagnosis;
+import io.gossipdiscovery.internal.calls.metrics.ServedRequests;
+import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.SharedResult;
 import io.gossipdiscovery.internal.report.answers.EncryptionStatus;
 import io.gossipdiscovery.internal.report.answers.MonitoredInstance;
 import io.gossipdiscovery.internal.report.answers.SettingsComparison;
-import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.internal.report.history.Explanation;
 import io.gossipdiscovery.internal.report.history.HistoryEntry;
 import io.gossipdiscovery.internal.report.history.NodeActivity;
 import io.gossipdiscovery.internal.report.history.TerminatedInstance;
-import io.gossipdiscovery.internal.report.metrics.ServedRequests;
 import io.gossipdiscovery.internal.transport.Counters;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
@@ -54,15 +55,17 @@ public final class NodeDiagnostics implements Diagnostics {
     }
 
     /**
-     * Adds a load balancer until the subscription is closed. The node then runs its port checks,
-     * and {@link #problems} reports when its calls fail.
+     * Adds a caller until the subscription is closed. The node then runs the port checks that the caller needs. For one
+     * of our load balancers, {@link #problems} also reports when its calls fail.
      */
-    public Subscription add(NamedBalancer balancer) {
-        node.view().driver().balancers().add(balancer);
-        onBalancer.accept(balancer);
+    public Subscription add(Caller caller) {
+        node.view().driver().callers().add(caller);
+        if (caller instanceof NamedBalancer balancer) {
+            onBalancer.accept(balancer);
+        }
         startChecksSoon();
         return () -> {
-            if (node.view().driver().balancers().remove(balancer)) {
+            if (node.view().driver().callers().remove(caller) && caller instanceof NamedBalancer balancer) {
                 node.diagnosis().local.keep(balancer, System.nanoTime());
             }
         };
@@ -71,7 +74,7 @@ public final class NodeDiagnostics implements Diagnostics {
     /** Sets the listener that gets each present and future load balancer at least once. */
     public void setBalancerListener(Consumer<NamedBalancer> listener) {
         onBalancer = listener;
-        node.view().driver().balancers().forEach(listener);
+        NamedBalancer.among(node.view().driver().callers()).forEach(listener);
     }
 
     /** Returns where the application counts the requests that it serves. */

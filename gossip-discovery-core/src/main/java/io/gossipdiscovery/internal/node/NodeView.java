@@ -1,6 +1,5 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.node.supervisor.ProtocolRuntime;
@@ -158,10 +157,10 @@ public final class NodeView implements SwimListener, CatalogDriver.Host {
     /** Leaves the event loop, because the load balancer has locks and runs application code. */
     private void complete(
             PortCheckScheduler.BalancerCheck check, @Nullable Throwable failure, ProtocolRuntime current) {
-        boolean needsHandshake = failure == null && check.request().seen() == ConnectionFailure.TLS;
+        boolean needsHandshake = failure == null && check.request().needsHandshake();
         CompletableFuture.completedFuture(check)
                 .thenApplyAsync(
-                        it -> it.source().checked().checked(it, failure),
+                        it -> it.request().complete(it.startNanos(), failure),
                         needsHandshake ? threads.blockingChecks() : threads.checkResults())
                 .whenComplete((hasPassed, error) -> current.command((swim, now) -> {
                     driver.checked(check, error == null && hasPassed);

@@ -1,9 +1,10 @@
 package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.calls.diagnosis.OwnCalls;
 import io.gossipdiscovery.internal.common.BackgroundLog;
-import io.gossipdiscovery.internal.report.diagnosis.ProblemTracker;
 import io.gossipdiscovery.internal.report.history.History;
+import io.gossipdiscovery.internal.report.problems.ProblemTracker;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.ProblemKind;
 import java.util.HashMap;
@@ -42,7 +43,7 @@ final class ProblemMonitor {
         this.onChange = onChange;
         this.history = history;
         this.view = view;
-        tracker = new ProblemTracker(view.balancers());
+        tracker = new ProblemTracker(view.callers(), OwnCalls::problemsOf);
     }
 
     List<Problem> problems() {

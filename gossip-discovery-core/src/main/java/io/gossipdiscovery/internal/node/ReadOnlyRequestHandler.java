@@ -4,7 +4,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.answers.MemberDetails;
 import io.gossipdiscovery.internal.report.answers.NodeReport;
 import io.gossipdiscovery.internal.report.answers.NodeSelections;
-import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.answers.SettingsComparison;
 import io.gossipdiscovery.internal.report.history.Explanation;
 import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;

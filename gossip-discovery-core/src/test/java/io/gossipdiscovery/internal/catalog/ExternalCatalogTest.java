@@ -7,9 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.ConnectionFailure;
-import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.balancer.Balancer;
+import io.gossipdiscovery.internal.calls.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.internal.common.Limits;

@@ -1,13 +1,13 @@
 package io.gossipdiscovery.internal.catalog;
 
-import static io.gossipdiscovery.internal.balancer.ConnectionFailure.REFUSED;
+import static io.gossipdiscovery.internal.calls.balancer.ConnectionFailure.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Selection;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.balancer.Balancer;
+import io.gossipdiscovery.internal.calls.balancer.Snapshot;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -112,14 +112,14 @@ class RouterTest {
         balancer.start(cart(0), 0).end(REFUSED, 0);
         balancer.wantedChecks().forEach(it -> balancer.checked(it, Optional.of(REFUSED), 0, 0));
 
-        Selection explained = Router.explain(select(), balancer.snapshot(0));
+        Selection explained = explain(balancer.snapshot(0));
         assertThat(explained.instances()).containsExactly(cart(1));
         assertThat(explained.leftOut().values()).containsExactly(InstanceState.EJECTED);
 
         generation++;
         set(0, "up");
         balancer.update(select().candidates(it -> it), 0);
-        assertThat(Router.explain(select(), balancer.snapshot(0)).instances()).hasSize(2);
+        assertThat(explain(balancer.snapshot(0)).instances()).hasSize(2);
     }
 
     @Test
@@ -173,5 +173,9 @@ class RouterTest {
 
     private static Instance cart(int number) {
         return Instance.of("cart", "" + number, "::1", 8000 + number);
+    }
+
+    private Selection explain(Snapshot calls) {
+        return Router.explain(select(), calls.ejections().keySet(), calls.called(), calls.failover());
     }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Outcome;
-import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.NamedBalancer;
+import io.gossipdiscovery.internal.calls.balancer.Balancer;
+import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.ExternalInstance;
@@ -48,7 +48,7 @@ class UnconfirmedInstancesTest {
 
     UnconfirmedInstancesTest() {
         members.put(1, member(1, MemberStatus.ALIVE, List.of()));
-        keeper.checks().balancers().add(new PortCheckScheduler.NamedBalancer("Orders", balancer));
+        keeper.callers().add(new NamedBalancer("Orders", balancer));
     }
 
     @Test

@@ -2,14 +2,14 @@ package io.gossipdiscovery.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Target;
-import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
-import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
+import io.gossipdiscovery.internal.calls.NamedBalancer;
+import io.gossipdiscovery.internal.calls.balancer.Balancer;
+import io.gossipdiscovery.internal.calls.diagnosis.Diagnosis;
+import io.gossipdiscovery.internal.calls.metrics.CallGraph;
+import io.gossipdiscovery.internal.calls.metrics.CallGraph.Gap;
+import io.gossipdiscovery.internal.calls.metrics.CallGraph.Missing;
+import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.report.history.HistoryEntry;
-import io.gossipdiscovery.internal.report.metrics.CallGraph;
-import io.gossipdiscovery.internal.report.metrics.CallGraph.Gap;
-import io.gossipdiscovery.internal.report.metrics.CallGraph.Missing;
 import io.gossipdiscovery.internal.transport.Await;
 import java.time.Duration;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.gossipdiscovery.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Outcome;
-import io.gossipdiscovery.internal.balancer.Symptom;
-import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.balancer.Balancer;
+import io.gossipdiscovery.internal.calls.balancer.Outcome;
+import io.gossipdiscovery.internal.calls.balancer.Symptom;
+import io.gossipdiscovery.internal.calls.metrics.CallReport;
+import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.node.MeasuredNode.Cost;
-import io.gossipdiscovery.internal.report.metrics.CallReport;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.integration.Callers.Caller;
-import io.gossipdiscovery.internal.balancer.CallStatistics;
-import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.balancer.CallStatistics;
+import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.node.GossipNode;

@@ -3,11 +3,11 @@ package io.gossipdiscovery.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.internal.balancer.CallCounts;
-import io.gossipdiscovery.internal.balancer.CallSeries;
+import io.gossipdiscovery.internal.calls.balancer.CallCounts;
+import io.gossipdiscovery.internal.calls.balancer.CallSeries;
+import io.gossipdiscovery.internal.calls.metrics.CallReport;
 import io.gossipdiscovery.internal.client.NodeClient;
-import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
-import io.gossipdiscovery.internal.report.metrics.CallReport;
+import io.gossipdiscovery.internal.node.ReadOnlyRequest;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;

@@ -2,15 +2,16 @@ package io.gossipdiscovery.calls;
 
 import io.gossipdiscovery.calls.Rule.Wish;
 import io.gossipdiscovery.catalog.Selection;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.CandidateSubset;
-import io.gossipdiscovery.internal.balancer.CheckRequest;
-import io.gossipdiscovery.internal.balancer.ConnectionFailure;
-import io.gossipdiscovery.internal.balancer.Outcome;
-import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.NamedBalancer;
+import io.gossipdiscovery.internal.calls.balancer.Balancer;
+import io.gossipdiscovery.internal.calls.balancer.Call;
+import io.gossipdiscovery.internal.calls.balancer.CandidateSubset;
+import io.gossipdiscovery.internal.calls.balancer.CheckRequest;
+import io.gossipdiscovery.internal.calls.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
+import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import java.util.ArrayList;
@@ -106,7 +107,7 @@ interface Client {
             this.zone = zone;
             this.timeline = timeline;
             balancer = new Balancer<>(Endpoint::target, dice::fraction, Balancer.DEFAULT_EJECTION_TIME, true);
-            node.checks().balancers().add(new PortCheckScheduler.NamedBalancer("orders", balancer));
+            node.callers().add(new NamedBalancer("orders", balancer));
         }
 
         @Override
@@ -154,7 +155,7 @@ interface Client {
             List<Check> checks = new ArrayList<>();
             for (PortCheckScheduler.Check due : node.advance(timeline.nanos())) {
                 var check = (PortCheckScheduler.BalancerCheck) due;
-                CheckRequest request = check.request();
+                CheckRequest request = ((NamedBalancer.Check) check.request()).request();
                 checks.add(new Check(request.target(), result -> {
                     balancer.checked(request, result, check.startNanos(), timeline.nanos());
                     node.checks().end(due, result.isEmpty());

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.calls;
 
-import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.Target;
 
 /**
  * An instance or an ingress in a {@link Deployment}, with the facts that rules look at.

@@ -6,7 +6,7 @@ import io.gossipdiscovery.calls.Scenario.Cache;
 import io.gossipdiscovery.calls.Scenario.Incident;
 import io.gossipdiscovery.calls.Scenario.Request;
 import io.gossipdiscovery.calls.Scenario.Service;
-import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.Target;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,9 +2,9 @@ package io.gossipdiscovery.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Outcome;
-import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.balancer.Balancer;
+import io.gossipdiscovery.internal.calls.balancer.Outcome;
+import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import java.time.Duration;

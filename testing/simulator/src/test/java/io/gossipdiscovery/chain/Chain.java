@@ -1,10 +1,10 @@
 package io.gossipdiscovery.chain;
 
-import io.gossipdiscovery.internal.balancer.CallSeries;
+import io.gossipdiscovery.internal.calls.balancer.CallSeries;
+import io.gossipdiscovery.internal.calls.diagnosis.CallSurvey;
+import io.gossipdiscovery.internal.calls.diagnosis.Diagnosis;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
-import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
-import io.gossipdiscovery.internal.report.diagnosis.CallSurvey;
-import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
+import io.gossipdiscovery.internal.node.ReadOnlyRequest;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;

@@ -2,8 +2,8 @@ package io.gossipdiscovery.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.report.diagnosis.CallSurvey;
-import io.gossipdiscovery.internal.report.diagnosis.CanaryCheck;
+import io.gossipdiscovery.internal.calls.diagnosis.CallSurvey;
+import io.gossipdiscovery.internal.calls.diagnosis.CanaryCheck;
 import io.gossipdiscovery.sim.runtime.SeedCount;
 import java.util.List;
 import java.util.function.Consumer;

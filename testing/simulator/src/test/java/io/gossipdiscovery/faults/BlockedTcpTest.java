@@ -3,7 +3,7 @@ package io.gossipdiscovery.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.report.diagnosis.CatalogProblems;
+import io.gossipdiscovery.internal.report.problems.CatalogProblems;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.scenarios.Scenario;

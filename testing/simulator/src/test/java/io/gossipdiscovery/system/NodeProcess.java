@@ -2,6 +2,8 @@ package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.catalog.ExternalInstances;
 import io.gossipdiscovery.diagnostics.JoinStatus;
+import io.gossipdiscovery.internal.calls.NamedBalancer;
+import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.LocalExternalInstances;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
@@ -166,8 +168,8 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
         driver.run(nanoTime());
     }
 
-    List<PortCheckScheduler.NamedBalancer> balancers() {
-        return driver.balancers();
+    List<Caller> callers() {
+        return driver.callers();
     }
 
     /** Starts the port checks that are due. */
@@ -200,7 +202,10 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
             });
         } else if (check instanceof PortCheckScheduler.BalancerCheck it) {
             connect(to, TcpProbe.USUAL_TIMEOUT, result -> {
-                it.source().balancer().checked(it.request(), SimCaller.failureOf(result), it.startNanos(), nanoTime());
+                var wanted = (NamedBalancer.Check) it.request();
+                wanted.source()
+                        .balancer()
+                        .checked(wanted.request(), SimCaller.failureOf(result), it.startNanos(), nanoTime());
                 driver.checked(it, result == Result.ACCEPTED);
                 runSoon();
             });

@@ -1,12 +1,12 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.calls.diagnosis.CallSurvey;
+import io.gossipdiscovery.internal.calls.diagnosis.Diagnoser;
+import io.gossipdiscovery.internal.calls.diagnosis.Diagnosis;
+import io.gossipdiscovery.internal.calls.metrics.CallGraph;
+import io.gossipdiscovery.internal.node.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.SharedResult;
-import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
-import io.gossipdiscovery.internal.report.diagnosis.CallSurvey;
-import io.gossipdiscovery.internal.report.diagnosis.Diagnoser;
-import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
-import io.gossipdiscovery.internal.report.metrics.CallGraph;
 import io.gossipdiscovery.model.Member;
 import java.time.Duration;
 import java.time.Instant;

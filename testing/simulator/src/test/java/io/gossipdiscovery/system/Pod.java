@@ -1,14 +1,14 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.catalog.Selection;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.CallWindow;
-import io.gossipdiscovery.internal.balancer.Outcome;
-import io.gossipdiscovery.internal.balancer.Target;
-import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
+import io.gossipdiscovery.internal.calls.NamedBalancer;
+import io.gossipdiscovery.internal.calls.balancer.Balancer;
+import io.gossipdiscovery.internal.calls.balancer.Call;
+import io.gossipdiscovery.internal.calls.balancer.CallWindow;
+import io.gossipdiscovery.internal.calls.balancer.Outcome;
+import io.gossipdiscovery.internal.calls.metrics.LocalCalls;
+import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.report.history.History;
-import io.gossipdiscovery.internal.report.metrics.LocalCalls;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Candidate;
@@ -114,7 +114,7 @@ final class Pod {
         process = shop.site.startProvider(application.name, InstanceStatus.STARTING);
         program = Objects.requireNonNull(shop.site.providers.get(process));
         history = process.keepHistory();
-        calls = new LocalCalls(process.balancers());
+        calls = new LocalCalls(process.callers());
         startedAt = world.now();
         application.pods.add(this);
         shop.pods.put(process.host, this);
@@ -299,8 +299,9 @@ final class Pod {
         Client(Application callee) {
             this.callee = callee;
             attempts.put(callee.name, log);
-            process.balancers()
-                    .add(new NamedBalancer(callee.name, balancer, (check, failure) -> true, () -> usesFallback));
+            process.callers()
+                    .add(new NamedBalancer(
+                            callee.name, balancer, (request, start, failure) -> true, () -> usesFallback));
         }
 
         void call(Dependency dependency, List<Target> tried, Reply reply) {

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.system;
 
-import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
-import io.gossipdiscovery.internal.report.diagnosis.CallSurvey;
-import io.gossipdiscovery.internal.report.metrics.CallGraph.Edge;
-import io.gossipdiscovery.internal.report.metrics.CallReport;
+import io.gossipdiscovery.internal.calls.diagnosis.CallSurvey;
+import io.gossipdiscovery.internal.calls.metrics.CallGraph.Edge;
+import io.gossipdiscovery.internal.calls.metrics.CallReport;
+import io.gossipdiscovery.internal.node.ReadOnlyRequest;
 import io.gossipdiscovery.model.Member;
 import java.time.Duration;
 import java.util.Deque;

@@ -3,16 +3,17 @@ package io.gossipdiscovery.system;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.ConnectionFailure;
-import io.gossipdiscovery.internal.balancer.Outcome;
-import io.gossipdiscovery.internal.balancer.Target;
-import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
-import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
-import io.gossipdiscovery.internal.report.diagnosis.ProblemTracker;
-import io.gossipdiscovery.internal.report.metrics.CallReport;
-import io.gossipdiscovery.internal.report.metrics.LocalCalls;
+import io.gossipdiscovery.internal.calls.NamedBalancer;
+import io.gossipdiscovery.internal.calls.balancer.Balancer;
+import io.gossipdiscovery.internal.calls.balancer.Call;
+import io.gossipdiscovery.internal.calls.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.calls.balancer.Outcome;
+import io.gossipdiscovery.internal.calls.diagnosis.OwnCalls;
+import io.gossipdiscovery.internal.calls.metrics.CallReport;
+import io.gossipdiscovery.internal.calls.metrics.LocalCalls;
+import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.node.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.problems.ProblemTracker;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -41,7 +42,7 @@ final class SimCaller {
     SimCaller(NodeProcess process, List<String> services) {
         this.process = process;
         world = process.world;
-        tracker = new ProblemTracker(process.balancers());
+        tracker = new ProblemTracker(process.callers(), OwnCalls::problemsOf);
         for (String service : services) {
             Balancer<CatalogEntry> balancer = new Balancer<>(
                     it -> Target.of(it.instance()),
@@ -49,13 +50,13 @@ final class SimCaller {
                     Balancer.DEFAULT_EJECTION_TIME,
                     true);
             balancers.put(service, balancer);
-            process.balancers().add(new PortCheckScheduler.NamedBalancer(service, balancer));
+            process.callers().add(new NamedBalancer(service, balancer));
         }
     }
 
     /** Returns the report of this caller, after it has passed through its bytes. */
     CallReport report(ReadOnlyRequest.Calls request) {
-        LocalCalls calls = new LocalCalls(process.balancers());
+        LocalCalls calls = new LocalCalls(process.callers());
         calls.setApplication(process.host);
         return request.decodeResponse(calls.answer(request.phase(), process.nanoTime()))
                 .orElseThrow();

@@ -6,7 +6,7 @@ import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.catalog.ClientView;
-import io.gossipdiscovery.internal.report.diagnosis.CatalogProblems;
+import io.gossipdiscovery.internal.report.problems.CatalogProblems;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;

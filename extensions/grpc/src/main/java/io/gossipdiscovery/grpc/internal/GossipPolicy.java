@@ -1,9 +1,9 @@
 package io.gossipdiscovery.grpc.internal;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Target;
-import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
+import io.gossipdiscovery.internal.calls.NamedBalancer;
+import io.gossipdiscovery.internal.calls.balancer.Balancer;
+import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.routing.Candidate;
@@ -101,8 +101,8 @@ final class GossipPolicy extends LoadBalancer {
             watchedBy = node;
             watches.forEach(Subscription::close);
             watches = List.of(
-                    running.diagnostics().add(new PortCheckScheduler.NamedBalancer(service, unaryCalls)),
-                    running.diagnostics().add(new PortCheckScheduler.NamedBalancer(service, streams)));
+                    running.diagnostics().add(new NamedBalancer(service, unaryCalls)),
+                    running.diagnostics().add(new NamedBalancer(service, streams)));
         }
     }
 

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.grpc.internal;
 
 import io.gossipdiscovery.grpc.internal.GossipPolicy.Server;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.BalancerEvent;
-import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.calls.balancer.Balancer;
+import io.gossipdiscovery.internal.calls.balancer.BalancerEvent;
+import io.gossipdiscovery.internal.calls.balancer.Call;
+import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Context;

@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.migration;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Selection;
-import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.calls.balancer.Balancer;
 import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Candidate;

@@ -27,7 +27,7 @@ import java.util.function.UnaryOperator;
  * Converts a {@link ReportedCatalog} to and from bytes. An entry can occur in several lists and
  * selections, so each is sent once, and then referred to by its position.
  */
-final class CatalogCodec {
+public final class CatalogCodec {
     private static final CatalogEntry ANY_ENTRY = new CatalogEntry(
             Codec.ANY_NODE, InstanceCodec.ANY_INSTANCE, InstanceState.UNKNOWN, false, false, Optional.empty());
     private static final Site.Link ANY_LINK = new Site.Link(Codec.ANY_NODE, false, RecordCodec.ANY_LINK);
@@ -40,7 +40,7 @@ final class CatalogCodec {
         entries.forEach(it -> positions.put(it, positions.size()));
     }
 
-    static ReportedCatalog readOrWrite(Codec codec, ReportedCatalog catalog) {
+    public static ReportedCatalog readOrWrite(Codec codec, ReportedCatalog catalog) {
         List<CatalogEntry> distinct = catalog.listings().values().stream()
                 .flatMap(Listing::entries)
                 .distinct()
@@ -155,7 +155,7 @@ final class CatalogCodec {
     }
 
     /** Reads or writes a name that a caller can look up, which need not be a valid one. */
-    static String name(Codec codec, String name) {
+    public static String name(Codec codec, String name) {
         return codec.text(name, Limits.PAYLOAD_BYTES);
     }
 

@@ -7,7 +7,6 @@ import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.common.ListChange;
 import io.gossipdiscovery.internal.common.LruMap;
-import io.gossipdiscovery.internal.report.diagnosis.Diagnoser;
 import io.gossipdiscovery.internal.report.history.Explanation.Agreement;
 import io.gossipdiscovery.internal.report.history.Explanation.Step;
 import io.gossipdiscovery.internal.report.history.HistoryEntry.Kind;
@@ -127,7 +126,7 @@ public final class History implements MemberListener {
         return copy.list();
     }
 
-    /** Returns a copy of what the {@link Diagnoser} needs. */
+    /** Returns a copy of what the diagnosis needs. */
     public Observations observations() {
         List<TerminatedInstance> terminated = terminatedInstances();
         Map<Address, Explanation.Status> statuses = new HashMap<>();

@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.internal.actuator;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.internal.balancer.Ejection;
+import io.gossipdiscovery.internal.calls.balancer.Ejection;
 import io.gossipdiscovery.internal.catalog.ClientView;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.history.Explanation.Status;

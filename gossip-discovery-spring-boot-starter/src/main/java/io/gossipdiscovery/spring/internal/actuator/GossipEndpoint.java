@@ -1,11 +1,11 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.calls.diagnosis.Diagnosis;
+import io.gossipdiscovery.internal.calls.metrics.CallGraph;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.answers.PrometheusTargets;
 import io.gossipdiscovery.internal.report.answers.SettingsComparison;
-import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
-import io.gossipdiscovery.internal.report.metrics.CallGraph;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EventDescriptor;

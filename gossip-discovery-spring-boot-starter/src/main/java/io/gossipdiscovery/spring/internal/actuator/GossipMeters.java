@@ -2,9 +2,9 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.balancer.Outcome;
-import io.gossipdiscovery.internal.balancer.Target;
-import io.gossipdiscovery.internal.catalog.PortCheckScheduler.NamedBalancer;
+import io.gossipdiscovery.internal.calls.NamedBalancer;
+import io.gossipdiscovery.internal.calls.balancer.Outcome;
+import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.node.NodeDiagnostics;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.InstanceStatus;

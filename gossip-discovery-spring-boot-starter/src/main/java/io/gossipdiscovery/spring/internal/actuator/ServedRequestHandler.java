@@ -1,10 +1,10 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
-import io.gossipdiscovery.internal.balancer.CallWindow;
+import io.gossipdiscovery.internal.calls.balancer.CallWindow;
+import io.gossipdiscovery.internal.calls.metrics.ServedRequests;
+import io.gossipdiscovery.internal.calls.metrics.ServedRequests.Failure;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.report.metrics.ServedRequests;
-import io.gossipdiscovery.internal.report.metrics.ServedRequests.Failure;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
-import io.gossipdiscovery.internal.report.metrics.ServedRequests.Failure;
+import io.gossipdiscovery.internal.calls.metrics.ServedRequests.Failure;
 import io.micrometer.observation.Observation;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

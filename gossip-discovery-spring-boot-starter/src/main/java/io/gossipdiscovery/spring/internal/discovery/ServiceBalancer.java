@@ -2,9 +2,10 @@ package io.gossipdiscovery.spring.internal.discovery;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Selection;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.balancer.Balancer;
+import io.gossipdiscovery.internal.calls.balancer.Snapshot;
 import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Failover;
@@ -270,7 +271,8 @@ public final class ServiceBalancer {
         if (!followGossip(catalog)) {
             return selection; // The load balancer's instances did not come from this selection.
         }
-        return Router.explain(selection, balancer.snapshot(nowNanos));
+        Snapshot calls = balancer.snapshot(nowNanos);
+        return Router.explain(selection, calls.ejections().keySet(), calls.called(), calls.failover());
     }
 
     /**

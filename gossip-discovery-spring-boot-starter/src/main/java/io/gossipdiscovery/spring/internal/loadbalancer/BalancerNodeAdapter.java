@@ -2,12 +2,12 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.BalancerEvent;
-import io.gossipdiscovery.internal.balancer.CheckRequest;
-import io.gossipdiscovery.internal.balancer.ConnectionFailure;
-import io.gossipdiscovery.internal.balancer.Target;
-import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
+import io.gossipdiscovery.internal.calls.NamedBalancer;
+import io.gossipdiscovery.internal.calls.balancer.Balancer;
+import io.gossipdiscovery.internal.calls.balancer.BalancerEvent;
+import io.gossipdiscovery.internal.calls.balancer.CheckRequest;
+import io.gossipdiscovery.internal.calls.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.history.HistoryEntry;
@@ -42,7 +42,7 @@ public final class BalancerNodeAdapter {
     private final String service;
     private final Balancer<?> balancer;
     private final LongAdder ejections;
-    private final PortCheckScheduler.NamedBalancer named;
+    private final NamedBalancer named;
     private final AtomicLong probedNanos = new AtomicLong(System.nanoTime() - PROBE_INTERVAL_NANOS);
 
     /**
@@ -59,19 +59,19 @@ public final class BalancerNodeAdapter {
         this.service = instances.service();
         this.balancer = instances.balancer();
         this.ejections = instances.ejections;
-        this.named = new PortCheckScheduler.NamedBalancer(
+        this.named = new NamedBalancer(
                 service,
                 this.balancer,
-                (check, failure) -> checked(check, failure, instances, connection),
+                (request, startNanos, failure) -> checked(request, startNanos, failure, instances, connection),
                 instances::hasFallenBack);
     }
 
     private boolean checked(
-            PortCheckScheduler.BalancerCheck check,
+            CheckRequest request,
+            long startNanos,
             @Nullable Throwable connectFailure,
             ServiceBalancer instances,
             ConnectionCheck connection) {
-        CheckRequest request = check.request();
         // A failed TLS handshake with one instance can trigger checks of the others. If this
         // instance does not use TLS, a handshake would always fail, so test only the TCP
         // connection.
@@ -86,7 +86,7 @@ public final class BalancerNodeAdapter {
             }
         } finally {
             // Without a result, the check would stay urgent and be repeated without a pause.
-            balancer.checked(request, failure, check.startNanos(), System.nanoTime());
+            balancer.checked(request, failure, startNanos, System.nanoTime());
         }
         instances.checked(request.target(), failure.isEmpty());
         update();

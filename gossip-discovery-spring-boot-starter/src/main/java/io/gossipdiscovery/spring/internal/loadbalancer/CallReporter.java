@@ -1,9 +1,9 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.ConnectionFailure;
-import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.calls.balancer.Balancer;
+import io.gossipdiscovery.internal.calls.balancer.Call;
+import io.gossipdiscovery.internal.calls.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import java.net.URI;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import java.net.URI;
 import java.util.ArrayList;

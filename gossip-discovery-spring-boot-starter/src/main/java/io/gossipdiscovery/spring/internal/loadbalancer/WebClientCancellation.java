@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 /**
  * Connects Spring Cloud LoadBalancer to the core's {@link
- * io.gossipdiscovery.internal.balancer.Balancer}, which chooses the instance for each call.
+ * io.gossipdiscovery.internal.calls.balancer.Balancer}, which chooses the instance for each call.
  *
  * <ul>
  *   <li>{@code InstanceLookup} provides the instances to the application's supplier chain. {@code

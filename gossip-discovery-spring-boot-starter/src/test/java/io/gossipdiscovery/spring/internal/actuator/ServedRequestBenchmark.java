@@ -3,8 +3,8 @@ package io.gossipdiscovery.spring.internal.actuator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import io.gossipdiscovery.internal.balancer.CallSeries;
-import io.gossipdiscovery.internal.balancer.CallWindow;
+import io.gossipdiscovery.internal.calls.balancer.CallSeries;
+import io.gossipdiscovery.internal.calls.balancer.CallWindow;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;

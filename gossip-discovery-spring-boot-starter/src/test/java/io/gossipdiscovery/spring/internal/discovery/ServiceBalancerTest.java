@@ -2,8 +2,8 @@ package io.gossipdiscovery.spring.internal.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.LoadBalancer;

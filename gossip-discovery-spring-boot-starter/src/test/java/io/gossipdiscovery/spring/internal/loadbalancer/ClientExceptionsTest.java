@@ -1,16 +1,16 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import static io.gossipdiscovery.internal.balancer.ConnectionFailure.BROKEN;
-import static io.gossipdiscovery.internal.balancer.ConnectionFailure.REFUSED;
-import static io.gossipdiscovery.internal.balancer.ConnectionFailure.TIMED_OUT;
-import static io.gossipdiscovery.internal.balancer.ConnectionFailure.TLS;
-import static io.gossipdiscovery.internal.balancer.ConnectionFailure.UNKNOWN_HOST;
+import static io.gossipdiscovery.internal.calls.balancer.ConnectionFailure.BROKEN;
+import static io.gossipdiscovery.internal.calls.balancer.ConnectionFailure.REFUSED;
+import static io.gossipdiscovery.internal.calls.balancer.ConnectionFailure.TIMED_OUT;
+import static io.gossipdiscovery.internal.calls.balancer.ConnectionFailure.TLS;
+import static io.gossipdiscovery.internal.calls.balancer.ConnectionFailure.UNKNOWN_HOST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.gossipdiscovery.internal.balancer.ConnectionFailure;
-import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.calls.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.netty.channel.ConnectTimeoutException;

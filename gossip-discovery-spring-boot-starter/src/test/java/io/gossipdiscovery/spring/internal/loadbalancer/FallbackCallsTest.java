@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.jayway.jsonpath.JsonPath;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.balancer.CandidateSubset;
+import io.gossipdiscovery.internal.calls.balancer.CandidateSubset;
 import io.gossipdiscovery.internal.node.NodeDiagnostics;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.DocumentContext;
 import com.jayway.jsonpath.JsonPath;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.calls.balancer.Balancer;
+import io.gossipdiscovery.internal.calls.balancer.Call;
+import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.history.HistoryEntry;

@@ -1,0 +1,499 @@
+package io.gossipdiscovery.internal.calls.diagnosis;
+
+import static io.gossipdiscovery.internal.catalog.Router.isHealthy;
+import static io.gossipdiscovery.internal.report.Sentences.byName;
+import static io.gossipdiscovery.internal.report.Sentences.names;
+import static io.gossipdiscovery.model.ProblemKind.CALLS_UNKNOWN;
+import static io.gossipdiscovery.model.ProblemKind.FAILOVER;
+import static io.gossipdiscovery.model.ProblemKind.INSTANCES_LOST;
+import static io.gossipdiscovery.model.ProblemKind.LAST_RESORT;
+import static io.gossipdiscovery.model.ProblemKind.NODE_IMPAIRED;
+import static io.gossipdiscovery.model.ProblemKind.NO_INSTANCE;
+import static io.gossipdiscovery.model.ProblemKind.VIEWS_DIFFER;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.catalog.Selection;
+import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.calls.balancer.CallSeries;
+import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.report.Sentences;
+import io.gossipdiscovery.internal.report.history.Explanation.Status;
+import io.gossipdiscovery.internal.report.history.Observations;
+import io.gossipdiscovery.internal.report.history.TerminatedInstance;
+import io.gossipdiscovery.internal.report.history.TerminatedInstance.Cause;
+import io.gossipdiscovery.internal.report.problems.CatalogProblems;
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.ProblemKind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says what is wrong in a cluster, since when, whom it affects, and on what evidence. The cluster
+ * page and the command line only present the result.
+ *
+ * <p>{@link #diagnose} is a pure function of what a node knows. It states facts: a time is that of
+ * the fault or is left out, and calls are said to fail only if a member has counted that.
+ */
+public final class Diagnoser {
+    /** A fault counts as news for this time. Afterwards, a crashed instance is no problem. */
+    private static final Duration RECENT = Duration.ofMinutes(15);
+
+    /** A member that replies again within this time has only had a pause. */
+    private static final Duration LONG_SILENCE = Duration.ofSeconds(10);
+
+    /** Views that agree again within this time have only waited for a synchronization. */
+    private static final Duration LONG_DISAGREEMENT = Duration.ofSeconds(30);
+
+    /** How long a new instance may take from its start until its calls show in the figures. */
+    private static final Duration STARTUP = Duration.ofMinutes(2);
+
+    /**
+     * This many crashes, each of a process that started after the previous one, are a crash loop.
+     */
+    private static final int CRASH_LOOP = 3;
+
+    private static final Set<InstanceState> PLANNED = Set.of(InstanceState.STARTING, InstanceState.OUT_OF_SERVICE);
+
+    private final List<Member> members;
+    private final Catalog catalog;
+    private final Observations seen;
+    private final Router router = Router.create().inBackground();
+    private final Map<String, List<TerminatedInstance>> terminated;
+    private final Set<String> services = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+    /**
+     * An instance that should be running and healthy.
+     *
+     * @param what the end of a sentence about it
+     */
+    private record Loss(
+            Instance instance, String what, @Nullable Instant since) {}
+
+    private Diagnoser(List<Member> members, Catalog catalog, Observations seen) {
+        this.members = members;
+        this.catalog = catalog;
+        this.seen = seen;
+        terminated = byName(
+                seen.terminated().stream().filter(it -> it.instance().site().isEmpty()),
+                it -> it.instance().service());
+        services.addAll(catalog.services());
+        services.addAll(terminated.keySet());
+    }
+
+    /**
+     * Returns the problems of the cluster, the most urgent first.
+     *
+     * @param members all members, this node first
+     * @param failure why this node does not work, or null if it does
+     * @param isUnreached whether the probes of other members do not arrive at this node
+     * @param surveyed the result of a {@link CallSurvey}, or null if this node could not make one
+     */
+    public static Diagnosis diagnose(
+            List<Member> members,
+            Catalog catalog,
+            Observations seen,
+            @Nullable String failure,
+            boolean isUnreached,
+            @Nullable Diagnosis surveyed) {
+        Diagnoser diagnoser = new Diagnoser(members, catalog, seen);
+        List<Problem> all = new ArrayList<>();
+        diagnoser.thisNode(failure, isUnreached).ifPresent(all::add);
+        all.addAll(diagnoser.withCalls(surveyed == null ? List.of(diagnoser.notAsked()) : surveyed.problems()));
+        diagnoser.disagreement().ifPresent(all::add);
+        // The problems that affect calls keep their order, and so do the milder ones about calls.
+        all.sort(Comparator.comparingInt(it -> it.affectsCalls()
+                ? -2
+                : it.kind().isAboutCalls() ? -1 : it.kind().ordinal()));
+        return new Diagnosis(all, surveyed == null ? null : surveyed.callGraph());
+    }
+
+    private Optional<Problem> thisNode(@Nullable String failure, boolean isUnreached) {
+        if (failure != null) {
+            return Optional.of(ofThisNode(NODE_IMPAIRED, failure + ".", "It shows what it knew before."));
+        }
+        // A few failed probes of one frozen member isolate a node of a small cluster for a moment.
+        Instant isolated = seen.isolatedSince();
+        if (isolated != null && isolated.plus(LONG_SILENCE).isBefore(seen.now())) {
+            return Optional.of(ofThisNode(
+                            NODE_IMPAIRED, "This node gets no reply from any member.", "It shows what it knew before.")
+                    .about(List.of(), isolated));
+        }
+        return isUnreached
+                ? Optional.of(ofThisNode(
+                        NODE_IMPAIRED,
+                        "Other members cannot reach this node at " + self() + ".",
+                        "They will consider it dead. Check its firewall and its advertised address."))
+                : Optional.empty();
+    }
+
+    private Problem notAsked() {
+        return ofThisNode(CALLS_UNKNOWN, "The calls of the cluster are unknown.", "This node could not ask for them.");
+    }
+
+    private Problem ofThisNode(ProblemKind kind, String summary, String detail) {
+        return new Problem(kind, self(), kind == NODE_IMPAIRED, summary, detail);
+    }
+
+    private String self() {
+        return members.get(0).id().address().toString();
+    }
+
+    /** Returns the problems of the calls and of the catalog. Each service is told about once. */
+    private List<Problem> withCalls(List<Problem> ofCalls) {
+        Map<String, Problem> unavailable = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        List<Problem> others = new ArrayList<>();
+        for (Problem it : CatalogProblems.of(catalog, members)) {
+            if (it.kind() == LAST_RESORT) {
+                unavailable.put(it.subject(), it.about(List.of(it.subject()), unhealthySince(it.subject())));
+            } else {
+                others.add(it);
+            }
+        }
+        Map<String, List<Loss>> losses = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (String service : services) {
+            losses.put(service, lossesOf(service));
+            unavailable(service).ifPresent(it -> unavailable.put(service, it));
+        }
+        zones(losses).forEach(others::add);
+        losses.forEach((service, lost) -> {
+            crashLoop(service).ifPresent(others::add);
+            if (!lost.isEmpty() && !unavailable.containsKey(service)) {
+                others.add(lost(service, lost));
+            }
+        });
+        List<Problem> all = new ArrayList<>();
+        for (Problem it : ofCalls) {
+            boolean isAboutService = it.services().size() == 1
+                    && it.subject().equals(it.services().get(0));
+            Problem cause = isAboutService ? unavailable.remove(it.subject()) : null;
+            if (cause != null) {
+                all.add(merge(cause, it));
+            } else if (isAboutService
+                    && !isOnlyServed(it)
+                    && !services.contains(it.subject())
+                    && catalog.all(it.subject()).isEmpty()) {
+                // Calls to a misspelled name must not hide a real outage, unless they spread.
+                (it.affected().size() > 1 ? all : others).add(unknown(it));
+            } else {
+                all.add(withRollout(it));
+            }
+        }
+        all.addAll(unavailable.values());
+        all.addAll(others);
+        return all;
+    }
+
+    /** An application that registers no service may still serve requests, as a gateway does. */
+    private static boolean isOnlyServed(Problem it) {
+        return it.kind().isAboutCalls() && it.affected().isEmpty();
+    }
+
+    /** Tells what the catalog knows about a service, and what its callers have seen. */
+    private static Problem merge(Problem cause, Problem effect) {
+        return new Problem(
+                cause.kind(),
+                cause.subject(),
+                Problem.Severity.of(cause.affectsCalls() || effect.affectsCalls()),
+                cause.summary(),
+                (cause.kind() == NO_INSTANCE ? cause.detail() + " " : "")
+                        + (effect.kind().isAboutCalls() ? effect.summary() + " " : "")
+                        + effect.detail(),
+                cause.since(),
+                "",
+                cause.services(),
+                effect.affected());
+    }
+
+    private Problem unknown(Problem it) {
+        List<String> known = new ArrayList<>(services);
+        catalog.sites().forEach(site -> known.addAll(site.services()));
+        return it.withDetail(
+                it.detail() + " Gossip knows no service of this name." + Sentences.suggestion(it.subject(), known));
+    }
+
+    /**
+     * Mentions a rollout: shortly before the calls changed, an instance of their subject started
+     * that replaces another one.
+     */
+    private Problem withRollout(Problem problem) {
+        Instant since = problem.since();
+        if (since == null || problem.kind() == ProblemKind.INSTANCES_FAIL) {
+            return problem;
+        }
+        Instant from = since.minus(STARTUP);
+        Instant to = since.plusSeconds(CallSeries.STEP_SECONDS);
+        return catalog.all(problem.subject()).stream()
+                .filter(it -> !it.isExternal()
+                        && it.node().started().isAfter(from)
+                        && it.node().started().isBefore(to))
+                .filter(it -> replacesAnother(it, from))
+                .max(Comparator.comparing(it -> it.node().started()))
+                .map(it -> (problem.subject() + " " + it.instance().version()).strip())
+                .map(it -> problem.withDetail(problem.detail() + " At about that time, " + it + " was rolled out."))
+                .orElse(problem);
+    }
+
+    /**
+     * Returns whether an older instance has another version, or has been stopped since the given
+     * time.
+     */
+    private boolean replacesAnother(CatalogEntry entry, Instant since) {
+        Instance instance = entry.instance();
+        Instant started = entry.node().started();
+        return catalog.all(instance.service()).stream()
+                        .anyMatch(it -> it.node().started().isBefore(started)
+                                && !it.instance().version().equals(instance.version()))
+                || terminated.getOrDefault(instance.service(), List.of()).stream()
+                        .anyMatch(it ->
+                                it.node().started().isBefore(started) && it.at().isAfter(since) && !it.isCrash());
+    }
+
+    private @Nullable Instant unhealthySince(String service) {
+        return seen.unhealthySince().get(service.toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns a problem if calls to a service leave this site, or have nowhere to go. */
+    private Optional<Problem> unavailable(String service) {
+        List<CatalogEntry> entries = catalog.all(service);
+        if (isHealthy(entries)) {
+            return Optional.empty();
+        }
+        Selection selection = router.select(catalog, service);
+        Problem problem = null;
+        if (selection.failover().isPresent()) {
+            String sites = names(selection.failover().get().shares().keySet().stream());
+            boolean isRisky = selection.isLastResort();
+            String detail = "It has no healthy instance here."
+                    + (isRisky ? " Those in " + sites + " are only a last resort." : "");
+            problem = new Problem(FAILOVER, service, isRisky, service + " fails over to " + sites + ".", detail);
+        } else if (selection.entries().isEmpty()) {
+            problem = noInstance(service, entries);
+        }
+        return Optional.ofNullable(problem).map(it -> it.about(List.of(service), unhealthySince(service)));
+    }
+
+    /** A planned stop or start is no alarm in itself. It becomes one if calls fail. */
+    private Problem noInstance(String service, List<CatalogEntry> entries) {
+        if (entries.isEmpty()) {
+            List<TerminatedInstance> ended = terminated.getOrDefault(service, List.of());
+            String summary = service + " has no instance.";
+            if (ended.isEmpty()) {
+                return new Problem(NO_INSTANCE, service, false, summary, "Those in other sites cannot be called.");
+            }
+            TerminatedInstance last = ended.get(ended.size() - 1);
+            boolean isAlarm = (last.isCrash() || last.cause() == Cause.UNKNOWN) && isRecent(last.at());
+            String detail = "The last one, " + last.instance().name() + ", " + fate(last) + ".";
+            return new Problem(NO_INSTANCE, service, isAlarm, summary, detail);
+        }
+        boolean isPlanned = entries.stream().allMatch(it -> PLANNED.contains(it.state()) || it.isDraining());
+        String states = names(entries.stream().map(Diagnoser::stateOf));
+        String who = entries.size() == 1 ? "Its instance is " : "Its " + entries.size() + " instances are ";
+        return new Problem(NO_INSTANCE, service, !isPlanned, service + " has no healthy instance.", who + states + ".");
+    }
+
+    private static String stateOf(CatalogEntry entry) {
+        return entry.state().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    /** Without a refused connection, only the member's silence is known, and not its death. */
+    private static String fate(TerminatedInstance it) {
+        return switch (it.cause()) {
+            case LEFT -> "was stopped";
+            case DEREGISTERED -> "was deregistered";
+            case UNKNOWN -> "has gone";
+            case REPLACED -> "has crashed";
+            case DIED -> it.evidence() == FailureEvidence.CONNECTION_REFUSED ? "has crashed" : "does not reply";
+        };
+    }
+
+    private boolean isRecent(Instant time) {
+        return time.plus(RECENT).isAfter(seen.now());
+    }
+
+    private List<Loss> lossesOf(String service) {
+        List<CatalogEntry> entries = catalog.all(service);
+        List<Loss> lost = new ArrayList<>();
+        for (CatalogEntry it : entries) {
+            Status status = seen.statuses().getOrDefault(it.node().address(), Status.NONE);
+            // The history of a registrar says nothing about the instances of other processes.
+            Instant since = it.isExternal() ? null : status.since();
+            if (it.state() == InstanceState.DOWN && it.site().isEmpty()) {
+                lost.add(new Loss(
+                        it.instance(),
+                        "is unhealthy",
+                        status.instances().get(it.instance().key())));
+            } else if (it.state().mayHaveStopped()
+                    && !it.isExternal()
+                    && (!it.isRegistered()
+                            || since != null && since.plus(LONG_SILENCE).isBefore(seen.now()))) {
+                lost.add(new Loss(it.instance(), "does not reply to gossip", since));
+            }
+        }
+        unreplacedCrashes(service).forEach(it -> lost.add(new Loss(it.instance(), fate(it), it.at())));
+        return lost;
+    }
+
+    /**
+     * Each process that has started after a crash replaces one crashed instance, once it is
+     * healthy. If it crashes too, only its own crash remains.
+     */
+    private List<TerminatedInstance> unreplacedCrashes(String service) {
+        List<CatalogEntry> entries = catalog.all(service);
+        List<TerminatedInstance> dead = TerminatedInstance.dead(terminated.getOrDefault(service, List.of()), entries);
+        List<TerminatedInstance> crashes = new ArrayList<>(
+                dead.stream().filter(TerminatedInstance::isCrash).toList());
+        Stream.concat(
+                        entries.stream().filter(it -> isHealthy(List.of(it))).map(CatalogEntry::node),
+                        dead.stream().map(TerminatedInstance::node))
+                .map(NodeId::started)
+                .sorted()
+                .forEach(start -> crashes.stream()
+                        .filter(it -> it.at().isBefore(start))
+                        .reduce((earlier, later) -> later)
+                        .ifPresent(crashes::remove));
+        return crashes.stream().filter(it -> isRecent(it.at())).toList();
+    }
+
+    /**
+     * Returns a problem if the replacements of a crashed instance keep crashing, wherever they
+     * start.
+     */
+    private Optional<Problem> crashLoop(String service) {
+        List<Instant> times = new ArrayList<>();
+        TerminatedInstance last = null;
+        for (TerminatedInstance it : seen.crashes()) {
+            boolean isSuccessor = last == null
+                    || it.node().started().isAfter(last.at())
+                    || it.node().address().equals(last.node().address())
+                            && !it.node().equals(last.node());
+            if (it.instance().service().equalsIgnoreCase(service) && isRecent(it.at()) && isSuccessor) {
+                times.add(it.at());
+                last = it;
+            }
+        }
+        if (times.size() < CRASH_LOOP) {
+            return Optional.empty();
+        }
+        String detail =
+                "It has crashed %d times in a row in the last %d minutes.".formatted(times.size(), RECENT.toMinutes());
+        return Optional.of(new Problem(INSTANCES_LOST, service, false, service + " keeps crashing.", detail)
+                .about(List.of(service), times.get(0)));
+    }
+
+    private Problem lost(String service, List<Loss> lost) {
+        Loss latest = lost.get(lost.size() - 1);
+        String name = latest.instance.name();
+        String fact = name + " " + latest.what + ".";
+        boolean isSevere = isSevere(lost, catalog.all(service));
+        Problem problem = lost.size() == 1
+                ? new Problem(INSTANCES_LOST, name, isSevere, fact, whereCallsGo(service))
+                : new Problem(
+                        INSTANCES_LOST,
+                        service,
+                        isSevere,
+                        service + " has lost " + lost.size() + " instances.",
+                        "For example, " + fact + " " + whereCallsGo(service));
+        return problem.about(List.of(service), earliest(lost));
+    }
+
+    private String whereCallsGo(String service) {
+        List<CatalogEntry> called = router.select(catalog, service).entries();
+        if (called.isEmpty()) {
+            return "";
+        }
+        if (called.stream().anyMatch(it -> it.state().mayHaveStopped())) {
+            return "Calls also go to instances that are not confirmed to be running.";
+        }
+        String others = called.size() == 1 ? "instance" : called.size() + " instances";
+        return "Calls go to the other " + others + " of " + service + ".";
+    }
+
+    private static @Nullable Instant earliest(List<Loss> lost) {
+        return lost.stream().anyMatch(it -> it.since == null)
+                ? null
+                : lost.stream()
+                        .map(Loss::since)
+                        .filter(Objects::nonNull)
+                        .min(Comparator.naturalOrder())
+                        .orElse(null);
+    }
+
+    /** Returns whether half of some instances, and at least two, are lost and not yet replaced. */
+    private static boolean isSevere(List<Loss> lost, List<CatalogEntry> entries) {
+        Instant since = Objects.requireNonNullElse(earliest(lost), Instant.MAX);
+        List<CatalogEntry> healthy =
+                entries.stream().filter(it -> isHealthy(List.of(it))).toList();
+        long missing = lost.size()
+                - healthy.stream()
+                        .filter(it -> it.node().started().isAfter(since))
+                        .count();
+        return missing >= Math.max(2, healthy.size());
+    }
+
+    /** Returns a problem for each zone that has lost half of its instances, in several services. */
+    private Stream<Problem> zones(Map<String, List<Loss>> losses) {
+        Map<String, List<Loss>> byZone =
+                byName(losses.values().stream().flatMap(List::stream), it -> zoneOf(it.instance));
+        byZone.remove("");
+        return byZone.entrySet().stream().flatMap(it -> zone(it.getKey(), it.getValue()).stream());
+    }
+
+    private Optional<Problem> zone(String zone, List<Loss> lost) {
+        List<CatalogEntry> entries = services.stream()
+                .flatMap(it -> catalog.all(it).stream())
+                .filter(it -> zoneOf(it.instance()).equalsIgnoreCase(zone))
+                .toList();
+        List<String> names =
+                lost.stream().map(it -> it.instance.service()).distinct().toList();
+        return names.size() > 1 && isSevere(lost, entries)
+                ? Optional.of(new Problem(
+                                INSTANCES_LOST,
+                                zone,
+                                true,
+                                "Zone " + zone + " has lost " + lost.size() + " instances.",
+                                "They belong to " + names(names.stream()) + ".")
+                        .about(names, earliest(lost)))
+                : Optional.empty();
+    }
+
+    private static String zoneOf(Instance instance) {
+        return instance.metadata().getOrDefault(NodeMetadata.ZONE, "");
+    }
+
+    private Optional<Problem> disagreement() {
+        Instant limit = seen.now().minus(LONG_DISAGREEMENT);
+        List<String> names = members.stream()
+                .filter(it -> it.status().isLive())
+                .filter(it -> seen.disagreeing()
+                        .getOrDefault(it.id().address(), Instant.MAX)
+                        .isBefore(limit))
+                .map(Member::name)
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Problem(
+                        VIEWS_DIFFER,
+                        names.get(0),
+                        false,
+                        names(names.stream()) + (names.size() == 1 ? " disagrees" : " disagree") + " with this node.",
+                        "The lists of members or instances differ. The command gossip diff shows how."));
+    }
+}

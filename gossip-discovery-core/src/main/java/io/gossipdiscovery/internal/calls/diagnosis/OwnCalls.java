@@ -1,0 +1,43 @@
+package io.gossipdiscovery.internal.calls.diagnosis;
+
+import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.calls.NamedBalancer;
+import io.gossipdiscovery.internal.calls.balancer.CallSeries;
+import io.gossipdiscovery.internal.calls.balancer.CallWindow;
+import io.gossipdiscovery.internal.catalog.Caller;
+import io.gossipdiscovery.internal.common.TextSanitizer;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Judges the calls that one node has made, for its own log, health indicator and metrics. */
+public final class OwnCalls {
+
+    private OwnCalls() {}
+
+    /** Returns the current problems of a caller. There are none unless it counts its calls. */
+    public static List<Problem> problemsOf(Caller caller, long nowNanos) {
+        if (!(caller instanceof NamedBalancer named)) {
+            return List.of();
+        }
+        CallWindow window = named.balancer().window();
+        CallSeries series = window.roughSeries(
+                Math.floorMod(TimeUnit.NANOSECONDS.toSeconds(nowNanos), CallSeries.STEP_SECONDS), nowNanos);
+        // Sanitize the name, because a gateway may have taken it from an untrusted request.
+        String name = TextSanitizer.of(named.service());
+        return Stream.of(Metric.values())
+                .flatMap(it -> Anomaly.in(series, series, it).stream())
+                .filter(it -> !it.hasEnded)
+                .map(it -> new Problem(
+                        it.metric().kind,
+                        name,
+                        Problem.Severity.of(it.isCritical()),
+                        it.summary("calls to " + name),
+                        it.evidence(window.latestError()),
+                        null,
+                        it.earlierRate(),
+                        List.of(),
+                        List.of()))
+                .toList();
+    }
+}

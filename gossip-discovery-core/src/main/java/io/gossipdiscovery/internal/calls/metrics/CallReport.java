@@ -1,0 +1,185 @@
+package io.gossipdiscovery.internal.calls.metrics;
+
+import io.gossipdiscovery.internal.calls.balancer.CallCounts;
+import io.gossipdiscovery.internal.calls.balancer.CallSeries;
+import io.gossipdiscovery.internal.calls.balancer.CallSeries.Bucket;
+import io.gossipdiscovery.internal.calls.balancer.InstanceFault;
+import io.gossipdiscovery.internal.calls.balancer.Symptom;
+import io.gossipdiscovery.internal.calls.metrics.ServedRequests.Failure;
+import io.gossipdiscovery.internal.calls.metrics.ServedRequests.RecentFailures;
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.common.TextSanitizer;
+import io.gossipdiscovery.internal.swim.message.Codec;
+import io.gossipdiscovery.internal.swim.message.DropReason;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The calls that one application makes, and the requests that it serves. A node sends it only when
+ * it is asked.
+ *
+ * @param application the name of the application, or empty if the node does not know it
+ * @param served has no buckets if the application has measured no request
+ * @param failures how the latest of the served requests have failed
+ * @param isTruncated whether a limit has cut off services or instances
+ */
+public record CallReport(
+        String application,
+        List<Callee> services,
+        CallSeries served,
+        List<RecentFailures> failures,
+        boolean isTruncated) {
+
+    /** The maximum number of services. Those with recent errors are kept first, then the latest. */
+    public static final int MAX_SERVICES = 64;
+
+    /** The maximum number of faulty instances of all services together. */
+    public static final int MAX_FAULTS = 32;
+
+    /** A report with more buckets for one service is invalid. */
+    private static final int MAX_BUCKETS = 64;
+
+    /** A report with a greater duration or count is invalid, so that sums cannot overflow. */
+    private static final long MAX_NUMBER = 1L << 44;
+
+    public static final CallReport EMPTY = new CallReport("", List.of(), CallSeries.EMPTY, List.of(), false);
+
+    /**
+     * The calls to one service.
+     *
+     * @param idleMillis the time since the latest call, however long ago that was
+     * @param detour the name of the site to which the calls fail over, or {@link #FALLBACK}. It is
+     *     empty if they go to instances of this site
+     */
+    public record Callee(
+            String service,
+            CallSeries series,
+            long idleMillis,
+            Symptom latestError,
+            String detour,
+            List<Fault> faults,
+            boolean isFallbackUnreachable) {
+        /** The detour through the fallback address. No site can have this name. */
+        public static final String FALLBACK = "the fallback address";
+
+        public Callee(String service, CallSeries series, long idleMillis, Symptom latestError) {
+            this(service, series, idleMillis, latestError, "", List.of(), false);
+        }
+
+        Callee withRouting(String detour, List<Fault> faults, boolean isFallbackUnreachable) {
+            return new Callee(service, series, idleMillis, latestError, detour, faults, isFallbackUnreachable);
+        }
+
+        boolean hasRecentErrors() {
+            return series.between(0, 2 * CallSeries.MINUTE).errors() > 0;
+        }
+
+        Callee plus(Callee other) {
+            return new Callee(
+                    service,
+                    CallSeries.sum(List.of(series, other.series)),
+                    Math.min(idleMillis, other.idleMillis),
+                    hasRecentErrors() ? latestError : other.latestError,
+                    detour.isEmpty() ? other.detour : detour,
+                    Stream.concat(faults.stream(), other.faults.stream())
+                            .distinct()
+                            .toList(),
+                    isFallbackUnreachable || other.isFallbackUnreachable);
+        }
+    }
+
+    /** An instance that the caller avoids. */
+    public record Fault(String host, int port, InstanceFault kind) {}
+
+    CallReport truncatedTo(int count) {
+        return new CallReport(application, services.subList(0, count), served, failures, true);
+    }
+
+    public CallReport readOrWrite(Codec codec) {
+        Callee any = new Callee("", CallSeries.EMPTY, 0, Symptom.ERROR);
+        CallReport report = new CallReport(
+                text(codec, application),
+                codec.groups(services, any, CallReport::callee),
+                series(codec, served),
+                codec.groups(failures, new RecentFailures(new Failure("", "", 0, ""), List.of()), CallReport::failures),
+                codec.flag(isTruncated));
+        int faults = report.services.stream().mapToInt(it -> it.faults.size()).sum();
+        Codec.check(
+                report.services.size() <= MAX_SERVICES
+                        && faults <= MAX_FAULTS
+                        && report.failures.stream()
+                                        .mapToInt(it -> it.ages().size())
+                                        .sum()
+                                <= ServedRequests.MAX_FAILURES,
+                DropReason.MALFORMED);
+        return report;
+    }
+
+    private static Callee callee(Codec codec, Callee it) {
+        String service = text(codec, it.service);
+        Codec.check(!service.isEmpty(), DropReason.MALFORMED);
+        return new Callee(
+                service,
+                series(codec, it.series),
+                codec.varint(it.idleMillis, MAX_NUMBER),
+                codec.constant(it.latestError, Symptom.ERROR),
+                text(codec, it.detour),
+                codec.groups(
+                        it.faults,
+                        new Fault("", 0, InstanceFault.FAILING_OUTLIER),
+                        (group, fault) -> new Fault(
+                                text(group, fault.host),
+                                group.port(fault.port),
+                                group.constant(fault.kind, InstanceFault.FAILING_OUTLIER))),
+                codec.flag(it.isFallbackUnreachable));
+    }
+
+    private static RecentFailures failures(Codec codec, RecentFailures it) {
+        Failure kind = it.kind();
+        return new RecentFailures(
+                new Failure(
+                        text(codec, kind.method()),
+                        text(codec, kind.route()),
+                        codec.count(kind.status()),
+                        text(codec, kind.exception())),
+                codec.list(it.ages(), 0, codec::count));
+    }
+
+    private static CallSeries series(Codec codec, CallSeries series) {
+        List<Bucket> buckets = new ArrayList<>();
+        long count = codec.varint(series.buckets().size(), MAX_BUCKETS);
+        for (int i = 0; i < count; i++) {
+            Bucket it = codec.isReading()
+                    ? new Bucket(0, 0, CallCounts.NONE)
+                    : series.buckets().get(i);
+            buckets.add(bucket(codec, it, i == 0 ? 0 : buckets.get(i - 1).toAge()));
+        }
+        return new CallSeries(buckets, codec.varint(series.lastErrors(), MAX_NUMBER));
+    }
+
+    private static Bucket bucket(Codec codec, Bucket bucket, int previousAge) {
+        int from = previousAge + (int) codec.varint(bucket.fromAge() - previousAge, CallSeries.SECONDS);
+        int to = from + (int) codec.varint(bucket.toAge() - from, CallSeries.STEP_SECONDS);
+        CallCounts it = bucket.counts().readOrWrite(codec::count);
+        Codec.check(
+                from < to
+                        && to <= CallSeries.SECONDS
+                        && it.errors() + it.clientErrors() + it.redirects() <= it.calls()
+                        && it.get(CallCounts.Counter.NOT_FOUND) <= it.clientErrors(),
+                DropReason.MALFORMED);
+        return new Bucket(from, to, it);
+    }
+
+    private static String text(Codec codec, String value) {
+        String text = codec.text(value, Limits.NAME_BYTES);
+        Codec.check(isName(text), DropReason.MALFORMED);
+        return text;
+    }
+
+    /** Returns whether a report can carry this text. */
+    static boolean isName(String text) {
+        return TextSanitizer.isPrintable(text) && text.getBytes(StandardCharsets.UTF_8).length <= Limits.NAME_BYTES;
+    }
+}

@@ -1,0 +1,43 @@
+package io.gossipdiscovery.internal.calls.metrics;
+
+import io.gossipdiscovery.internal.calls.balancer.CallSeries;
+import io.gossipdiscovery.internal.calls.metrics.MemberCounts.Called;
+import io.gossipdiscovery.internal.calls.metrics.MemberCounts.Served;
+import io.gossipdiscovery.internal.report.Sentences;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What the callers and the instances of one service have counted. One of the groups may be empty.
+ */
+public record ServiceCounts(String service, MemberGroup<Called> callers, MemberGroup<Served> instances) {
+
+    /** The two counts of the same requests differ by less than this factor. */
+    private static final double SAME_TRAFFIC = 1.1;
+
+    /** Groups counts by their service, in alphabetical order. */
+    public static List<ServiceCounts> of(Stream<MemberCounts> all) {
+        return Sentences.byName(all, MemberCounts::service).entrySet().stream()
+                .map(it -> new ServiceCounts(
+                        it.getKey(),
+                        MemberGroup.dividedBy(Called::application, only(Called.class, it.getValue())),
+                        MemberGroup.dividedBy(Served::version, only(Served.class, it.getValue()))))
+                .toList();
+    }
+
+    private static <T> List<T> only(Class<T> type, List<MemberCounts> all) {
+        return all.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    /**
+     * Returns whether the instances also serve clients that do not count, such as those of an
+     * ingress.
+     */
+    public boolean hasOtherClients() {
+        return callers.members().isEmpty() || lastMinute(instances) > SAME_TRAFFIC * lastMinute(callers);
+    }
+
+    private static long lastMinute(MemberGroup<?> group) {
+        return group.scaled().between(0, CallSeries.MINUTE).calls();
+    }
+}

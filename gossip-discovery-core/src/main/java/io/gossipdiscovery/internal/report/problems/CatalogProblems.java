@@ -1,0 +1,140 @@
+package io.gossipdiscovery.internal.report.problems;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.catalog.Site;
+import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeProblem;
+import io.gossipdiscovery.model.ProblemKind;
+import io.gossipdiscovery.model.ServiceName;
+import io.gossipdiscovery.model.SiteLink;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds the problems that the catalog and the members show at one moment, both for a node's own
+ * list and for the diagnosis.
+ */
+public final class CatalogProblems {
+
+    private static final Map<ProblemKind, String> TRANSPORT_ADVICE = Map.of(
+            ProblemKind.UDP_BLOCKED,
+            "Changes spread slowly, and events do not arrive. Open the gossip port for UDP as well as TCP.",
+            ProblemKind.TCP_BLOCKED,
+            "Large events and metadata do not arrive. Check firewalls, proxies and the MTU.");
+
+    static final Comparator<Problem> WORST_FIRST = Comparator.comparing((Problem it) -> !it.affectsCalls())
+            .thenComparing(Problem::kind)
+            .thenComparing(Problem::subject);
+
+    private static final Router ROUTER = Router.create().inBackground();
+
+    private CatalogProblems() {}
+
+    /** Returns the problems, the most severe first, however briefly they have lasted. */
+    public static List<Problem> of(Catalog catalog, List<Member> members) {
+        List<String> lastResorts = catalog.services().stream()
+                .filter(it -> hasOnlyLastResorts(catalog, it))
+                .toList();
+        return of(catalog, members, lastResorts, Set.of()).stream()
+                .sorted(WORST_FIRST)
+                .toList();
+    }
+
+    /**
+     * Returns the problems as they concern one application.
+     *
+     * @param lastResorts the services that have {@linkplain #hasOnlyLastResorts only last resorts}
+     * @param active the services that the application has called recently
+     */
+    static List<Problem> of(
+            Catalog catalog, Collection<Member> members, Collection<String> lastResorts, Set<String> active) {
+        List<Problem> found = new ArrayList<>();
+        lastResorts.forEach(it -> found.add(lastResort(it, active.contains(it))));
+        for (Site site : catalog.sites()) {
+            impaired(site, catalog, active).ifPresent(found::add);
+        }
+        for (Member member : members) {
+            if (member.status().isLive()) {
+                member.problems().forEach(it -> found.add(announced(member, it)));
+            }
+        }
+        return found;
+    }
+
+    /**
+     * Returns whether all calls to a service go to instances that may have stopped, because they
+     * are suspect, dead or unconfirmed. Returns false for a service in another site, such as {@code
+     * orders--west}, because that case is reported as a problem of the site.
+     */
+    static boolean hasOnlyLastResorts(Catalog catalog, String service) {
+        // One healthy instance settles the question. Routing every service after each change
+        // would slow down the start of a large cluster.
+        if (catalog.all(service).stream()
+                .anyMatch(it -> it.state() == InstanceState.UP && it.instance().port() != 0)) {
+            return false;
+        }
+        List<CatalogEntry> called = ROUTER.select(catalog, service).entries();
+        return !called.isEmpty()
+                && called.stream().allMatch(it -> it.state().mayHaveStopped())
+                && called.stream()
+                        .anyMatch(it -> it.site().isEmpty()
+                                || ServiceName.parse(service).site().isEmpty());
+    }
+
+    private static Problem lastResort(String service, boolean isCalled) {
+        return new Problem(
+                ProblemKind.LAST_RESORT,
+                service,
+                isCalled,
+                "No instance of " + service + " is confirmed to be running.",
+                "Calls go to the last known ones, as a last resort.");
+    }
+
+    /**
+     * Returns a problem if the link to another site is down or degraded. The problem is marked as
+     * affecting calls if one of the recently called services in {@code active} is routed to that
+     * site.
+     */
+    private static Optional<Problem> impaired(Site site, Catalog catalog, Set<String> active) {
+        boolean isLinked = site.state() == SiteLink.State.LINKED || site.state() == SiteLink.State.EXPORT_ONLY;
+        if (isLinked && site.problems().isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isCalled = active.stream()
+                .flatMap(service -> catalog.select(service).entries().stream())
+                .anyMatch(it -> it.site().equals(Optional.of(site.name())));
+        String state = isLinked ? "not fully usable" : site.state().name().toLowerCase(Locale.ROOT);
+        return Optional.of(new Problem(
+                ProblemKind.SITE_IMPAIRED,
+                site.name(),
+                isCalled,
+                "Site " + site.name() + " is " + state + ".",
+                site.problems().isEmpty()
+                        ? "No link node has had an answer from it."
+                        : "Reason: " + String.join("; ", site.problems()) + "."));
+    }
+
+    private static Problem announced(Member member, NodeProblem problem) {
+        String subject = member.id().address().toString();
+        String advice = TRANSPORT_ADVICE.get(problem.kind());
+        if (advice != null) {
+            // The member that reports this may be healthy. Its text names the affected node.
+            return new Problem(problem.kind(), subject, false, problem.detail(), advice);
+        }
+        String summary = switch (problem.kind()) {
+            case BRIDGE_OPEN -> "The bridge %s is open to everybody.";
+            default -> "The node %s has a problem.";
+        };
+        return new Problem(problem.kind(), subject, false, summary.formatted(member.name()), problem.detail());
+    }
+}

@@ -1,0 +1,176 @@
+package io.gossipdiscovery.internal.calls.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.internal.calls.balancer.CallSeries;
+import io.gossipdiscovery.internal.calls.balancer.CallWindow;
+import io.gossipdiscovery.internal.calls.balancer.Symptom;
+import io.gossipdiscovery.internal.calls.metrics.CallGraph;
+import io.gossipdiscovery.internal.calls.metrics.CallGraph.Edge;
+import io.gossipdiscovery.internal.calls.metrics.CallGraph.Gap;
+import io.gossipdiscovery.internal.calls.metrics.CallGraph.Missing;
+import io.gossipdiscovery.internal.calls.metrics.CallReport;
+import io.gossipdiscovery.internal.calls.metrics.CallReport.Callee;
+import io.gossipdiscovery.internal.calls.metrics.MemberSample;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CallSurveyTest {
+
+    private static final Instant NOW = Instant.ofEpochMilli(2_000_000_000_000L);
+
+    private final List<Member> members = new ArrayList<>();
+    private final Map<NodeId, List<Callee>> callees = new HashMap<>();
+
+    @Test
+    void inAnyGraphTheFirstOutageDependsOnNoFailingServiceOutsideItsCycle() {
+        for (int seed = 1; seed <= 500; seed++) {
+            Random random = new Random(seed);
+            members.clear();
+            boolean[][] reaches = new boolean[7][7];
+            for (int count = random.nextInt(1, 10); count > 0; count--) {
+                int from = random.nextInt(7);
+                int to = random.nextInt(7);
+                fail("s" + from, "s" + to);
+                reaches[from][to] = true;
+            }
+            for (int via = 0; via < 7; via++) {
+                for (int pair = 0; pair < 49; pair++) {
+                    reaches[pair / 7][pair % 7] |= reaches[pair / 7][via] && reaches[via][pair % 7];
+                }
+            }
+
+            int first = Integer.parseInt(evaluate().problems().get(0).subject().substring(1));
+
+            assertThat(IntStream.range(0, 7))
+                    .as("seed %d", seed)
+                    .allMatch(it -> !reaches[first][it] || reaches[it][first]);
+        }
+    }
+
+    @Test
+    void theMembersOfAnApplicationShareOneEdge() {
+        call("shop", callee("stock", 30, 30, 100, 5));
+        call("shop", callee("STOCK", 10, 0, 20, 1));
+        call("shop", callee("stock", 5, 0, 0, 9));
+
+        var figures = new CallGraph.Metrics(45, 60, 30, 0, 0, 0, 79, 119, 124);
+        assertThat(graph().edges())
+                .containsExactly(new Edge("shop", "stock", 3, true, figures, NOW.minusSeconds(1), List.of()));
+        assertThat(graph().services()).map(CallGraph.ServiceMetrics::lastMinute).containsExactly(figures);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 10, 64, 200})
+    void theSampleHasEachApplicationAndThisNode(int applications) {
+        IntStream.range(0, 1000).forEach(it -> call("s" + Math.min(it, applications - 1)));
+        Collections.reverse(members);
+
+        List<Member> sample = survey().toAsk();
+
+        assertThat(sample)
+                .hasSize(Math.max(MemberSample.SIZE, applications + 1))
+                .contains(members.get(0), members.get(1000 - applications));
+        assertThat(sample.stream().map(it -> it.instances().get(0).service()).distinct())
+                .hasSize(applications);
+        assertThat(graph().members()).isEqualTo(1000);
+    }
+
+    @Test
+    void theSampleHasALimitEvenIfEachMemberIsAnotherApplication() {
+        IntStream.range(0, 1000).forEach(it -> call("s" + it));
+
+        assertThat(survey().toAsk()).hasSize(MemberSample.MAX_SIZE);
+    }
+
+    @Test
+    void aChainLeadsThroughAnyServiceOfAnApplication() {
+        fail("shop", "admin");
+        fail("orders", "stock");
+        Member orders = members.get(1);
+        List<Instance> both = List.of(orders.instances().get(0), Instance.of("admin", "admin", "10.0.0.2", 81));
+        members.set(1, orders.withMetadata(new NodeMetadata(2, new TreeMap<>(), both)));
+
+        assertThat(evaluate().problems())
+                .map(it -> it.subject() + " " + it.affected())
+                .containsExactly("stock [orders, shop]");
+    }
+
+    @Test
+    void aSuspectIsNotWaitedForButCounted() {
+        call("shop");
+        Member frozen = call("orders");
+        members.set(1, new Member(frozen.id(), MemberStatus.SUSPECT, 1, frozen.metadata()));
+
+        assertThat(survey().toAsk()).containsExactly(members.get(0));
+        assertThat(graph().missing()).containsExactly(new Missing(frozen.name(), "orders", Gap.SILENT));
+    }
+
+    @Test
+    void callsAreKnownSinceEachApplicationHasHadAMember() {
+        call("shop");
+        Member orders = call("orders");
+        call("orders");
+
+        assertThat(graph().since()).isEqualTo(orders.id().started());
+    }
+
+    private void fail(String caller, String service) {
+        call(caller, callee(service, 9, 9, 1, 0));
+    }
+
+    private static Callee callee(String service, int calls, int errors, int millis, int idleSeconds) {
+        CallWindow window = new CallWindow();
+        for (int i = 0; i < calls; i++) {
+            window.stopTiming(window.startTiming(0), millis * 1_000_000L);
+            window.addServed(i < errors ? 500 : 200, 0);
+        }
+        return new Callee(service, window.series(0, 5_000_000_000L), 1000L * idleSeconds, Symptom.ERROR);
+    }
+
+    /** Adds a member, which has started after all others. */
+    private Member call(String caller, Callee... called) {
+        int number = members.size() + 1;
+        NodeId id = new NodeId(Address.v4(0x0a000000 + number, 7946), number * 1_000_000_000L);
+        Instance instance = Instance.of(caller, "id-" + number, id.address().host(), 80);
+        Member member = new Member(
+                id, MemberStatus.ALIVE, 1, Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(instance))));
+        members.add(member);
+        callees.put(id, List.of(called));
+        return member;
+    }
+
+    private CallSurvey survey() {
+        return new CallSurvey(members, CatalogSnapshot.empty(), any -> false, NOW);
+    }
+
+    private CallGraph graph() {
+        return evaluate().callGraph();
+    }
+
+    private Diagnosis evaluate() {
+        CallSurvey survey = survey();
+        survey.toAsk()
+                .forEach(it ->
+                        survey.add(it, new CallReport("", callees.get(it.id()), CallSeries.EMPTY, List.of(), false)));
+        return survey.evaluate();
+    }
+}

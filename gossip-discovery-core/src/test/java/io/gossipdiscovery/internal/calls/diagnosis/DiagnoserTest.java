@@ -1,0 +1,486 @@
+package io.gossipdiscovery.internal.calls.diagnosis;
+
+import static io.gossipdiscovery.model.ProblemKind.CALLER_FAILS;
+import static io.gossipdiscovery.model.ProblemKind.CALLS_FAIL;
+import static io.gossipdiscovery.model.ProblemKind.CALLS_SLOW;
+import static io.gossipdiscovery.model.ProblemKind.CALLS_UNKNOWN;
+import static io.gossipdiscovery.model.ProblemKind.NODE_IMPAIRED;
+import static io.gossipdiscovery.model.ProblemKind.NO_INSTANCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.calls.NamedBalancer;
+import io.gossipdiscovery.internal.calls.balancer.Balancer;
+import io.gossipdiscovery.internal.calls.balancer.Call;
+import io.gossipdiscovery.internal.calls.balancer.Outcome;
+import io.gossipdiscovery.internal.calls.metrics.CallGraph;
+import io.gossipdiscovery.internal.calls.metrics.LocalCalls;
+import io.gossipdiscovery.internal.catalog.CatalogKeeper;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.node.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.history.History;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Each member runs one application, and calls through real load balancers in virtual time. */
+class DiagnoserTest {
+    private static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
+
+    private final Map<String, Member> members = new LinkedHashMap<>();
+    private final Map<String, List<NamedBalancer>> balancers = new HashMap<>();
+    private CatalogKeeper keeper = new CatalogKeeper();
+    private Instant now = START;
+    private final History history = new History(new NodeId(Address.v4(1, 1), 1), () -> now, () -> 0, event -> {});
+    private final Set<String> silent = new HashSet<>();
+
+    /** How the calls from a member to a service end. A route that is missing makes no calls. */
+    private final Map<List<String>, Outcome> routes = new LinkedHashMap<>();
+
+    /** The routes whose calls never end. */
+    private final Set<List<String>> hanging = new HashSet<>();
+
+    DiagnoserTest() {
+        Stream.of("shop-1", "orders-1", "cart-1", "billing-1", "tax-1").forEach(this::start);
+    }
+
+    @Test
+    void aChainIsOneOutageWithTheTimeOfItsFault() {
+        work("shop-1 orders", "orders-1 billing", "billing-1 tax");
+        Instant fault = now;
+
+        fail("shop-1 orders", "orders-1 billing", "billing-1 tax");
+        pass(4);
+
+        assertThat(diagnose())
+                .containsExactly(new Problem(
+                        CALLS_FAIL,
+                        "tax",
+                        Problem.Severity.CRITICAL,
+                        "100 % of the calls to tax fail.",
+                        "That is 8 of 8. This affects billing. Further up, 100 % of the calls to orders fail.",
+                        fault,
+                        "0 %",
+                        List.of("tax"),
+                        List.of("billing", "orders", "shop")));
+        routes.replaceAll((route, outcome) -> Outcome.SUCCESS);
+        pass(11);
+        assertThat(diagnose()).noneMatch(Problem::affectsCalls);
+        pass(20);
+        assertThat(diagnose()).isEmpty();
+    }
+
+    @Test
+    void onlyAnIsolationThatLastsIsTold() {
+        history.isolationChanged(true);
+        pass(5);
+        assertThat(diagnose()).isEmpty();
+
+        pass(6);
+        assertThat(texts()).singleElement().asString().startsWith("This node gets no reply");
+    }
+
+    @Test
+    void aCallerIsNamedIfOthersSucceed() {
+        work("shop-1 orders", "orders-1 billing", "cart-1 billing", "shop-1 billing");
+
+        fail("shop-1 orders", "orders-1 billing");
+        pass(5);
+
+        assertThat(diagnose()).map(Problem::kind, Problem::subject).containsExactly(tuple(CALLER_FAILS, "orders"));
+        assertThat(texts())
+                .containsExactly(
+                        "100 % of the calls from orders to billing fail (since 2030-01-01T00:01:00Z; before: 0 %). That is 10 of 10."
+                                + " Of the calls from shop and cart, 0 % fail. Further up, 100 % of the calls to orders fail.");
+        assertThat(survey().callGraph().edges())
+                .filteredOn(it -> it.service().equals("billing"))
+                .allMatch(it -> it.faults().isEmpty());
+    }
+
+    @Test
+    void aPodIsNamedIfItsSiblingsSucceed() {
+        start("orders-2");
+        work("orders-1 billing", "orders-2 billing");
+
+        fail("orders-2 billing");
+        pass(5);
+
+        assertThat(diagnose())
+                .map(Problem::subject, Problem::summary)
+                .containsExactly(tuple("orders-2", "100 % of the calls from orders-2 to billing fail."));
+    }
+
+    @Test
+    void anIdlePodDoesNotBringBackAnOutageThatItsSiblingsHaveSeenEnd() {
+        start("orders-2");
+        work("orders-1 billing", "orders-2 billing");
+        fail("orders-1 billing", "orders-2 billing");
+        pass(3);
+        routes.clear();
+        work("orders-1 billing");
+        pass(20);
+
+        assertThat(diagnose()).isEmpty();
+    }
+
+    @Test
+    void anOpenCircuitBreakerDoesNotHideItsService() {
+        work("shop-1 orders", "orders-1 tax");
+        fail("shop-1 orders", "orders-1 tax");
+        pass(2);
+        routes.remove(List.of("orders-1", "tax"));
+
+        pass(60);
+
+        assertThat(texts())
+                .containsExactly(
+                        "100 % of the recent calls to tax failed (since 2030-01-01T00:01:00Z; before: 0 %). That is 4 of 4."
+                                + " No call has followed, as with an open circuit breaker. This affects orders. Further up, 100 % of the calls to orders fail.");
+    }
+
+    @Test
+    void aToleratedFailureIsNotTakenForTheCauseOfALaterOne() {
+        work("shop-1 orders", "orders-1 tax", "cart-1 tax");
+        fail("orders-1 tax", "cart-1 tax");
+        pass(60);
+
+        fail("shop-1 orders");
+        pass(5);
+
+        assertThat(diagnose())
+                .map(it -> it.subject() + " " + it.affected())
+                .containsExactly("orders [shop]", "tax [orders, cart]");
+    }
+
+    @Test
+    void aServiceThatHangsIsNamedAlthoughItsCallerHasNoTimeout() {
+        work("shop-1 orders", "orders-1 tax");
+
+        routes.put(List.of("shop-1", "orders"), Outcome.TIMEOUT);
+        hanging.add(List.of("orders-1", "tax"));
+        pass(10);
+
+        assertThat(diagnose()).map(Problem::kind, Problem::subject).containsExactly(tuple(CALLS_SLOW, "tax"));
+    }
+
+    @Test
+    void aHangStaysListedAfterItHasTakenAllThreads() {
+        work("orders-1 tax");
+        hanging.add(List.of("orders-1", "tax"));
+        pass(10);
+        routes.clear();
+        pass(300);
+
+        assertThat(diagnose())
+                .map(Problem::summary, Problem::detail, Problem::affectsCalls)
+                .containsExactly(tuple(
+                        "100 % of the calls to tax take over 250 ms.",
+                        "That is 20 of 20, with 20 still waiting. The p95 latency rose from about 15 ms to 32.0 s. This affects orders.",
+                        false));
+    }
+
+    @Test
+    void aServiceWithClientErrorsIsTheOriginOfTheErrorsAboveIt() {
+        work("shop-1 orders", "orders-1 tax");
+        fail("shop-1 orders");
+        routes.put(List.of("orders-1", "tax"), Outcome.CLIENT_ERROR);
+        pass(10);
+
+        assertThat(diagnose())
+                .map(Problem::summary, Problem::affectsCalls)
+                .containsExactly(tuple("100 % of the calls to tax get a client error (4xx).", true));
+    }
+
+    @Test
+    void aLongOutageKeepsItsTimeWhileTheWindowHasItAndNeverBecomesNormal() {
+        work("shop-1 orders", "orders-1 tax");
+        Instant fault = now;
+        fail("shop-1 orders", "orders-1 tax");
+        for (int i = 0; i < 100; i++) {
+            pass(7);
+            assertThat(diagnose()).map(Problem::since).containsExactly(fault);
+        }
+        pass(300);
+
+        assertThat(diagnose())
+                .map(Problem::summary, Problem::since, Problem::before)
+                .containsExactly(tuple("100 % of the calls to tax fail.", null, ""));
+    }
+
+    @Test
+    void clientErrorsBecomeNormalOnceTheWindowHasNoEarlierOnes() {
+        work("orders-1 tax");
+        routes.put(List.of("orders-1", "tax"), Outcome.CLIENT_ERROR);
+        pass(14 * 60);
+        assertThat(diagnose())
+                .map(Problem::summary)
+                .containsExactly("100 % of the calls to tax get a client error (4xx).");
+
+        pass(61);
+
+        assertThat(diagnose()).isEmpty();
+        assertThat(survey().callGraph().services())
+                .singleElement()
+                .satisfies(it -> assertThat(it.lastMinute().clientErrors())
+                        .isPositive()
+                        .isEqualTo(it.lastMinute().calls()));
+    }
+
+    @Test
+    void onlyARolloutAtThatTimeIsMentioned() {
+        work("orders-1 tax", "shop-1 cart");
+        start("cart-2");
+        set("cart-1", MemberStatus.LEFT, InstanceStatus.DRAINING);
+        pass(200);
+        start("tax-2");
+        set("tax-1", MemberStatus.LEFT, InstanceStatus.DRAINING);
+        fail("orders-1 tax", "shop-1 cart");
+        pass(5);
+
+        assertThat(diagnose())
+                .map(Problem::subject, it -> it.detail().endsWith("was rolled out."))
+                .containsExactlyInAnyOrder(tuple("tax", true), tuple("cart", false));
+    }
+
+    @Test
+    void aCallerThatHasStartedDuringTheOutageGivesNoTime() {
+        fail("orders-1 tax");
+        pass(5);
+
+        assertThat(diagnose()).map(Problem::since).containsExactly((Instant) null);
+    }
+
+    @Test
+    void aRestartDoesNotChangeSinceWhenAServiceIsUnhealthy() {
+        Instant fault = now;
+        set("tax-1", MemberStatus.ALIVE, InstanceStatus.DOWN);
+        pass(300);
+
+        start("tax-2", InstanceStatus.DOWN);
+        set("tax-1", MemberStatus.LEFT, InstanceStatus.DOWN);
+
+        assertThat(diagnose())
+                .map(Problem::text, Problem::since, Problem::affectsCalls)
+                .containsExactly(tuple(
+                        "tax has no healthy instance (since 2030-01-01T00:00:00Z). Its instance is down.",
+                        fault,
+                        true));
+    }
+
+    @Test
+    void aPlannedStopIsAnAlarmOnlyIfCallsFail() {
+        set("tax-1", MemberStatus.LEFT, InstanceStatus.DRAINING);
+        assertThat(diagnose()).map(Problem::kind, Problem::affectsCalls).containsExactly(tuple(NO_INSTANCE, false));
+
+        fail("orders-1 tax");
+        pass(4);
+
+        assertThat(diagnose())
+                .map(Problem::text, Problem::affectsCalls)
+                .containsExactly(tuple(
+                        "tax has no instance (since 2030-01-01T00:00:00Z). The last one, tax-1, was stopped. 100 % of the calls to tax fail. That is 8 of 8, of which the latest found no instance. This affects orders.",
+                        true));
+    }
+
+    @Test
+    void aMisspelledNameComesAfterARealOutage() {
+        work("orders-1 tax");
+        fail("orders-1 tax");
+        pass(60);
+
+        fail("shop-1 biling");
+        pass(4);
+
+        assertThat(diagnose()).map(Problem::subject).containsExactly("tax", "biling");
+        assertThat(texts().get(1)).endsWith("Did you mean billing?");
+    }
+
+    @Test
+    void aZoneThatHasLostHalfOfItsInstancesIsAnAlarm() {
+        Stream.of("cart-2", "tax-2").forEach(this::start);
+
+        Stream.of("cart-2", "tax-2").forEach(it -> set(it, MemberStatus.ALIVE, InstanceStatus.DOWN));
+
+        assertThat(diagnose())
+                .map(Problem::summary, Problem::affectsCalls)
+                .containsExactly(
+                        tuple("Zone 2 has lost 2 instances.", true),
+                        tuple("cart-2 is unhealthy.", false),
+                        tuple("tax-2 is unhealthy.", false));
+    }
+
+    @Test
+    void callsAreUnknownOnlyIfNoMemberOfAnApplicationAnswers() {
+        start("orders-2");
+
+        silent.add("orders-1");
+        assertThat(diagnose()).isEmpty();
+        silent.add("orders-2");
+        assertThat(texts()).containsExactly("The calls of orders are unknown. No member has reported them.");
+    }
+
+    @Test
+    void aNodeThatDoesNotWorkSaysSoFirst() {
+        Diagnosis found = Diagnoser.diagnose(
+                List.copyOf(members.values()), keeper.catalog(), history.observations(), "It is stuck", false, null);
+
+        assertThat(found.problems()).map(Problem::kind).containsExactly(NODE_IMPAIRED, CALLS_UNKNOWN);
+    }
+
+    @Test
+    void aRiseInRedirectsIsNoClientError() {
+        work("orders-1 tax");
+        routes.put(List.of("orders-1", "tax"), Outcome.REDIRECT);
+        pass(10);
+
+        assertThat(diagnose()).map(Problem::summary).containsExactly("100 % of the calls to tax are redirected.");
+        assertThat(survey().callGraph().services().get(0).lastMinute().clientErrors())
+                .isZero();
+    }
+
+    @Test
+    void aCrashIsToldUntilItsInstanceIsReplaced() {
+        start("tax-2");
+        set("tax-2", MemberStatus.DEAD, InstanceStatus.UP);
+        pass(5);
+        start("tax-3", InstanceStatus.STARTING);
+        members.remove("tax-2");
+        keeper = new CatalogKeeper(); // as after a refused port check
+        set("tax-3", MemberStatus.ALIVE, InstanceStatus.STARTING);
+        assertThat(diagnose()).map(Problem::subject).containsExactly("tax-2");
+
+        set("tax-3", MemberStatus.ALIVE, InstanceStatus.UP);
+        assertThat(diagnose()).isEmpty();
+        assertThat(history.terminatedInstances()).hasSize(1);
+    }
+
+    @Test
+    void aCrashLoopIsToldAlthoughItsInstanceIsBack() {
+        Member first = members.get("tax-1");
+        for (int i = 0; i < 3; i++) {
+            assertThat(diagnose()).isEmpty();
+            pass(60);
+            set(
+                    NodeId.of(first.id().address(), now.minusSeconds(1), 0),
+                    MemberStatus.ALIVE,
+                    first.instances().get(0));
+        }
+        assertThat(diagnose()).map(Problem::summary).containsExactly("tax keeps crashing.");
+
+        pass(15 * 60);
+        assertThat(diagnose()).isEmpty();
+    }
+
+    private void work(String... all) {
+        Stream.of(all).forEach(it -> routes.put(List.of(it.split(" ")), Outcome.SUCCESS));
+        pass(60);
+    }
+
+    private void fail(String... all) {
+        Stream.of(all).forEach(it -> routes.put(List.of(it.split(" ")), Outcome.ERROR));
+    }
+
+    /** Makes two calls a second on each route. */
+    private void pass(int seconds) {
+        for (int i = 0; i < 2 * seconds; i++) {
+            routes.forEach(this::call);
+            now = now.plusMillis(500);
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private void call(List<String> route, Outcome outcome) {
+        List<NamedBalancer> own = balancers.get(route.get(0));
+        String service = route.get(1);
+        if (own.stream().noneMatch(it -> it.service().equals(service))) {
+            own.add(new NamedBalancer(service, new Balancer<Instance>(Target::of, () -> 0.5, Duration.ZERO, true)));
+        }
+        var balancer = (Balancer<Instance>) own.stream()
+                .filter(it -> it.service().equals(service))
+                .findAny()
+                .orElseThrow()
+                .balancer();
+        balancer.update(keeper.catalog().select(service).candidates(it -> it), nanos());
+        Optional<Call<Instance>> call = balancer.pick(List.of(), nanos()).map(it -> balancer.start(it, nanos()));
+        if (call.isEmpty()) {
+            balancer.foundNoInstance(nanos());
+        } else if (!hanging.contains(route)) {
+            call.get().end(outcome, nanos() + 10_000_000);
+        }
+    }
+
+    private long nanos() {
+        return Duration.between(START, now).toNanos();
+    }
+
+    private void start(String name) {
+        start(name, InstanceStatus.UP);
+    }
+
+    /** The number in the name of an instance is its zone. */
+    private void start(String name, InstanceStatus status) {
+        Address address = Address.v4(0x0a000001 + members.size(), 7946);
+        String[] parts = name.split("-", -1);
+        Instance instance = Instance.of(parts[0], name, address.host(), 80).withMetadata("zone", parts[1]);
+        balancers.put(name, new ArrayList<>());
+        set(NodeId.of(address, now, 0), MemberStatus.ALIVE, instance.withStatus(status));
+    }
+
+    private void set(String name, MemberStatus status, InstanceStatus ofInstance) {
+        Member member = members.get(name);
+        set(member.id(), status, member.instances().get(0).withStatus(ofInstance));
+    }
+
+    private void set(NodeId id, MemberStatus status, Instance instance) {
+        Member member = new Member(id, status, 1, Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(instance))));
+        history.memberChanged(members.put(instance.id(), member), member);
+        CatalogSnapshot before = keeper.catalog();
+        history.catalogChanged(before, keeper.update(List.copyOf(members.values()), nanos()));
+    }
+
+    private Diagnosis survey() {
+        CallSurvey survey = new CallSurvey(List.copyOf(members.values()), keeper.catalog(), any -> false, now);
+        for (Member it : survey.toAsk()) {
+            if (silent.contains(it.name())) {
+                survey.add(it, CallGraph.Gap.SILENT);
+            } else {
+                byte[] report = new LocalCalls(balancers.get(it.name())).answer(survey.phase(), nanos());
+                survey.add(
+                        it,
+                        new ReadOnlyRequest.Calls(survey.phase())
+                                .decodeResponse(report)
+                                .orElseThrow());
+            }
+        }
+        return survey.evaluate();
+    }
+
+    private List<Problem> diagnose() {
+        return Diagnoser.diagnose(
+                        List.copyOf(members.values()), keeper.catalog(), history.observations(), null, false, survey())
+                .problems();
+    }
+
+    private List<String> texts() {
+        return diagnose().stream().map(Problem::text).toList();
+    }
+}
