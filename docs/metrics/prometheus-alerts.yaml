@@ -3,6 +3,9 @@
 # Clusters in different Kubernetes namespaces may have the same name, so the rules also group by the label "namespace".
 # Outside Kubernetes there is no such label, and the rules work without it.
 # A node without Spring, such as an agent, has no label "gossip_application", so the texts name its job instead.
+#
+# These rules need gossip.discovery.load-balancer.enabled=true in the callers: GossipCallsFail, GossipSomeCallsFail,
+# GossipInstanceEjectedOrOutlier, GossipInstanceUnreachable and GossipFailover.
 groups:
   - name: gossip-discovery
     rules:

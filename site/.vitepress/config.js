@@ -11,7 +11,7 @@ const sidebar = [
     { text: 'Run', items: guides('deploy', 'release', 'secure', 'operate', 'command-line', 'troubleshooting', 'upgrade', 'other-languages', 'sites') },
     {
         text: 'Reference',
-        items: references('properties', 'monitoring', 'command-line', 'guarantees', 'limits', 'benchmarks', 'security', 'migration', 'bridge', 'sites', 'protocol', 'wire-format'),
+        items: references('properties', 'starter', 'monitoring', 'command-line', 'guarantees', 'limits', 'benchmarks', 'security', 'migration', 'bridge', 'sites', 'protocol', 'wire-format'),
     },
     { text: 'Project', items: ['CHANGELOG', 'SECURITY', 'ARCHITECTURE', 'CONTRIBUTING', 'RELEASING'].map((name) => link(`${name}.md`)) },
     { text: 'Decisions', collapsed: true, items: decisions.map(link) },

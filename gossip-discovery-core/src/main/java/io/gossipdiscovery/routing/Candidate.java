@@ -19,9 +19,7 @@ import java.util.Objects;
  * @param process identifies the process behind the address, so that a restart can be detected. If
  *     it changes, the caller discards the instance's call statistics
  * @param apiVersion the instance's API version, or empty if it declares none. Call statistics are
- *     compared only between instances of the same version. If connections to all instances of a
- *     version fail, those instances can still be chosen, so that their calls do not go to another
- *     version
+ *     compared only between instances of the same version
  * @param isInZone whether the instance is in a zone that the caller prefers
  * @param <T> the type in which the caller's HTTP or RPC client describes an instance
  * @since 0.1.0

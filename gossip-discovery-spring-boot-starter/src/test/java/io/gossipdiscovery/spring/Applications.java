@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.UUID;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -21,9 +22,17 @@ import org.springframework.web.client.RestClient;
  * the seed of the others.
  */
 public final class Applications implements AutoCloseable {
+    public static final String LOAD_BALANCER = "gossip.discovery.load-balancer.enabled=true";
+
     private final String cluster = "test-" + UUID.randomUUID();
     private final Deque<ConfigurableApplicationContext> running = new ArrayDeque<>();
     private String seed = "";
+    private final List<String> common;
+
+    /** Takes the properties that all applications get. */
+    public Applications(String... common) {
+        this.common = List.of(common);
+    }
 
     /** Starts a web application with additional properties of the form {@code name=value}. */
     public ConfigurableApplicationContext start(String name, String... properties) {
@@ -33,7 +42,7 @@ public final class Applications implements AutoCloseable {
     /** Starts an application from the given configuration classes. */
     public ConfigurableApplicationContext start(String name, Class<?>[] sources, String... properties) {
         CommandLine arguments = new CommandLine("spring.application.name=" + name);
-        arguments.and(defaults()).and(properties);
+        arguments.and(defaults()).and(common.toArray(String[]::new)).and(properties);
         SpringApplication application = new SpringApplication(sources);
         application.setRegisterShutdownHook(false);
         ConfigurableApplicationContext context = application.run(arguments.toArray());

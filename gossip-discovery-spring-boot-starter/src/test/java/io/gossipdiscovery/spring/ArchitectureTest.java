@@ -14,13 +14,16 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import io.gossipdiscovery.spring.internal.properties.TestIsolation;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.context.annotation.Bean;
+import org.springframework.util.ReflectionUtils;
 
 /** Keeps the rules for the packages of the starter. */
 class ArchitectureTest {
@@ -148,6 +151,53 @@ class ArchitectureTest {
                                         .noneMatch(type -> type.isEquivalentTo(Executor.class))))
                 .orShould()
                 .callMethodWhere(target(nameMatching("commonPool|parallel|parallelStream")))
+                .check(CLASSES);
+    }
+
+    /** The layers already keep discovery and the registration from using the adapter. */
+    @Test
+    void onlyTheAdapterAndTheActuatorUseTheCoresHandlingOfCalls() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("..loadbalancer", "..actuator")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.gossipdiscovery.internal.calls..")
+                .check(CLASSES);
+    }
+
+    /** Such details change without notice. The frames of exceptions are allowed, because their types are ambiguous. */
+    @Test
+    void nothingInspectsAStackOrAPrivateField() {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(TestIsolation.class)
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(
+                        StackWalker.class,
+                        java.lang.reflect.Field.class,
+                        ReflectionUtils.class,
+                        DirectFieldAccessor.class)
+                .orShould()
+                .callMethod(Thread.class, "getStackTrace")
+                .orShould()
+                .callMethod(Thread.class, "getAllStackTraces")
+                .check(CLASSES);
+    }
+
+    @Test
+    void theHandlingOfCallsReadsNoDescriptionOfAForeignObject() {
+        noClasses()
+                .that()
+                .resideInAnyPackage("..loadbalancer", "..internal.discovery")
+                .should()
+                .callMethodWhere(DescribedPredicate.<JavaMethodCall>describe(
+                        "toString() of a Spring object, or of one whose type is unknown",
+                        call -> call.getName().equals("toString")
+                                && call.getTargetOwner()
+                                        .getName()
+                                        .matches("org.springframework.*|java.util.*|java.lang.Object")))
                 .check(CLASSES);
     }
 }

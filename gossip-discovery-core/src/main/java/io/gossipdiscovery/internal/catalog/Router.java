@@ -68,7 +68,10 @@ public final class Router {
             FLAPPING, 0, SUSPECT, 1, DRAINING, 2, DEAD, 3, UNCONFIRMED, 3, SITE_DISCONNECTED, 4, SITE_DRAINED, 5);
 
     private final Predicate<Instance> filter;
-    private final boolean needsPort;
+
+    /** Decides from all instances of a service whether those without a port are left out. */
+    private final Predicate<List<CatalogEntry>> needsPort;
+
     private final boolean failsOver;
     private final boolean recordsLookups;
     private final Map<String, Cached> cache = new ConcurrentHashMap<>();
@@ -76,7 +79,11 @@ public final class Router {
     /** A selection, and the lists from which it was computed. */
     private record Cached(List<CatalogEntry> all, List<CatalogEntry> remote, Selection selection) {}
 
-    private Router(Predicate<Instance> filter, boolean needsPort, boolean failsOver, boolean recordsLookups) {
+    private Router(
+            Predicate<Instance> filter,
+            Predicate<List<CatalogEntry>> needsPort,
+            boolean failsOver,
+            boolean recordsLookups) {
         this.filter = filter;
         this.needsPort = needsPort;
         this.failsOver = failsOver;
@@ -85,7 +92,7 @@ public final class Router {
 
     /** Creates a router without filters. */
     public static Router create() {
-        return new Router(instance -> true, true, true, true);
+        return new Router(instance -> true, all -> true, true, true);
     }
 
     /**
@@ -99,12 +106,18 @@ public final class Router {
         return new Router(this.filter.and(filter), needsPort, failsOver, recordsLookups);
     }
 
-    /**
-     * Returns a router that also includes instances without a port, which is useful for listing
-     * instances rather than calling them.
-     */
+    /** Returns a router that also includes instances without a port, for a client that takes its port from elsewhere. */
     public Router withInstancesWithoutPort() {
-        return new Router(filter, false, failsOver, recordsLookups);
+        return new Router(filter, all -> false, failsOver, recordsLookups);
+    }
+
+    /**
+     * Returns a router for a discovery client. It lists instances without a port only if no instance of their service
+     * has one, because Spring's load balancer calls whatever is listed.
+     */
+    public Router forListing() {
+        return new Router(
+                filter, all -> all.stream().anyMatch(it -> it.instance().port() != 0), failsOver, recordsLookups);
     }
 
     /**
@@ -188,8 +201,9 @@ public final class Router {
     private Selection select(List<CatalogEntry> all, List<CatalogEntry> remote) {
         Map<CatalogEntry, InstanceState> here = new LinkedHashMap<>();
         Map<CatalogEntry, InstanceState> elsewhere = new LinkedHashMap<>();
-        all.forEach(it -> here.put(it, stateForCalls(it)));
-        remote.forEach(it -> elsewhere.put(it, stateForFailover(it)));
+        boolean isPortNeeded = needsPort.test(all);
+        all.forEach(it -> here.put(it, stateForCalls(it, isPortNeeded)));
+        remote.forEach(it -> elsewhere.put(it, stateForFailover(it, isPortNeeded)));
 
         List<Candidate<CatalogEntry>> candidates = new ArrayList<>();
         Set<CatalogEntry> promoted = promoted(here);
@@ -205,16 +219,16 @@ public final class Router {
         return selectionOf(candidates, called, here, elsewhere, failover);
     }
 
-    private InstanceState stateForCalls(CatalogEntry entry) {
+    private InstanceState stateForCalls(CatalogEntry entry, boolean isPortNeeded) {
         if (!filter.test(entry.instance())) {
             return FILTERED;
         }
         boolean acceptsCalls = entry.isUp() || entry.isDraining();
-        return acceptsCalls && needsPort && entry.instance().port() == 0 ? NO_PORT : entry.state();
+        return acceptsCalls && isPortNeeded && entry.instance().port() == 0 ? NO_PORT : entry.state();
     }
 
-    private InstanceState stateForFailover(CatalogEntry entry) {
-        InstanceState state = stateForCalls(entry);
+    private InstanceState stateForFailover(CatalogEntry entry, boolean isPortNeeded) {
+        InstanceState state = stateForCalls(entry, isPortNeeded);
         if (entry.siteWeight() == 0 && (state == UP || LAST_RESORTS.containsKey(state))) {
             return SITE_DRAINED;
         }

@@ -180,9 +180,9 @@ class ExternalCatalogTest {
         balancer.start(DB, 0).end(ConnectionFailure.REFUSED, 0);
 
         balancer.update(candidates(registrar(A, copy(DB, 1))), 1);
-        assertThat(balancer.pickIfHealthy(List.of(DB), List.of(), 1)).isEmpty();
+        assertThat(balancer.wantedChecks()).isNotEmpty();
         balancer.update(candidates(registrar(A, copy(DB, 3))), 2);
-        assertThat(balancer.pickIfHealthy(List.of(DB), List.of(), 2)).isPresent();
+        assertThat(balancer.wantedChecks()).isEmpty();
     }
 
     private List<Candidate<Instance>> candidates(Member registrar) {

@@ -8,6 +8,7 @@ import io.gossipdiscovery.spring.internal.actuator.JoinReadinessIndicator;
 import io.gossipdiscovery.spring.internal.actuator.ServletRequestHandler;
 import io.gossipdiscovery.spring.internal.actuator.WebFluxRequestHandler;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
@@ -63,8 +64,10 @@ public final class GossipActuatorAutoConfiguration {
             NodeLifecycle node,
             ObjectProvider<GossipServiceRegistry> registry,
             ApplicationRouting routing,
+            ObjectProvider<ServiceBalancers> balancers,
             MissingServiceTracker called) {
-        return new GossipEndpoint(node, registry.getIfAvailable(), routing, called);
+        return new GossipEndpoint(
+                node, registry.getIfAvailable(), balancers.getIfAvailable(() -> new ServiceBalancers(routing)), called);
     }
 
     @Bean("gossip.calledServices")

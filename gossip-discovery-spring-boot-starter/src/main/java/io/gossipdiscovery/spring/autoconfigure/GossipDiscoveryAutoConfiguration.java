@@ -17,6 +17,7 @@ import io.gossipdiscovery.spring.internal.node.NodeStarter;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.LeftoverProperties;
+import io.gossipdiscovery.spring.internal.properties.LoadBalancerSwitch;
 import io.gossipdiscovery.spring.internal.properties.OldRegistryOptOutCheck;
 import io.gossipdiscovery.spring.internal.properties.TestIsolation;
 import io.gossipdiscovery.spring.internal.properties.UnknownPropertiesCheck;
@@ -99,6 +100,7 @@ public final class GossipDiscoveryAutoConfiguration {
             Environment environment,
             ObjectProvider<UnknownPropertiesCheck> check) {
         check.ifAvailable(UnknownPropertiesCheck::run);
+        LoadBalancerSwitch.requireIfConfigured(environment);
         LoopbackWarning.check(properties, environment);
         return configs.first(properties);
     }
@@ -216,8 +218,8 @@ public final class GossipDiscoveryAutoConfiguration {
     @Bean("gossip.unlistedWarning")
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     @ConditionalOnGossipRegistration
-    UnlistedWarning gossipUnlistedWarning(GossipAutoServiceRegistration registration) {
-        return new UnlistedWarning(registration, UnlistedWarning.LIMIT);
+    UnlistedWarning gossipUnlistedWarning(GossipAutoServiceRegistration registration, StartupJoin join) {
+        return new UnlistedWarning(registration, join, UnlistedWarning.LIMIT);
     }
 
     @Bean("gossip.missingModuleCheck")
@@ -242,7 +244,10 @@ public final class GossipDiscoveryAutoConfiguration {
     GossipDiscoveryClient gossipDiscoveryClient(
             NodeLifecycle node, GossipDiscoveryProperties properties, ObjectProvider<InstanceFilter> filters) {
         return new GossipDiscoveryClient(
-                node, properties.order(), filters.orderedStream().toList());
+                node,
+                properties.order(),
+                filters.orderedStream().toList(),
+                properties.loadBalancer().enabled());
     }
 
     @Bean("gossip.routing")
@@ -252,8 +257,10 @@ public final class GossipDiscoveryAutoConfiguration {
             GossipDiscoveryProperties properties,
             ObjectProvider<GossipDiscoveryClient> client,
             ObjectProvider<InstanceFilter> filters) {
-        return new ApplicationRouting(client.getIfUnique(() -> new GossipDiscoveryClient(
-                node, properties.order(), filters.orderedStream().toList())));
+        boolean failsOver = properties.loadBalancer().enabled();
+        GossipDiscoveryClient filtered = client.getIfUnique(() -> new GossipDiscoveryClient(
+                node, properties.order(), filters.orderedStream().toList(), failsOver));
+        return ApplicationRouting.of(filtered, failsOver);
     }
 
     @Bean("gossip.monitoredInstances")

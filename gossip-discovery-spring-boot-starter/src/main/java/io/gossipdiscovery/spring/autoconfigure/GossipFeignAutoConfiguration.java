@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
-import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.FailoverHeader;
+import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -16,7 +16,7 @@ import org.springframework.context.annotation.Bean;
  */
 @AutoConfiguration(after = GossipLoadBalancerAutoConfiguration.class)
 @ConditionalOnClass(LoadBalancerFeignRequestTransformer.class)
-@ConditionalOnBean(ConnectionCheck.class)
+@ConditionalOnBean(ServiceBalancers.class)
 public final class GossipFeignAutoConfiguration {
     @Bean("gossip.feignFailoverHeader")
     @ConditionalOnMissingBean

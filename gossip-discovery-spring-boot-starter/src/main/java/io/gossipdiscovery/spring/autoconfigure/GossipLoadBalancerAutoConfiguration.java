@@ -1,11 +1,15 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.loadbalancer.BalancerMeters;
 import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.FailoverHeader;
 import io.gossipdiscovery.spring.internal.loadbalancer.FallbackCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.IncomingRequest;
+import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -18,10 +22,12 @@ import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfiguration;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Makes Spring Cloud LoadBalancer avoid instances whose recent calls failed or were slow.
+ * Configures the starter's load balancer, which avoids instances whose recent calls failed or were slow. It applies
+ * only if {@code gossip.discovery.load-balancer.enabled} is true.
  *
  * @since 0.1.0
  */
@@ -29,8 +35,15 @@ import org.springframework.context.annotation.Configuration;
 @ConditionalOnClass(LoadBalancerClientFactory.class)
 @ConditionalOnBean({GossipNode.class, LoadBalancerClientFactory.class})
 @ConditionalOnGossipDiscoveryEnabled
+@Conditional(OnLoadBalancerCondition.class)
 @LoadBalancerClients(defaultConfiguration = GossipLoadBalancerClientConfiguration.class)
 public final class GossipLoadBalancerAutoConfiguration {
+
+    @Bean("gossip.serviceBalancers")
+    @ConditionalOnMissingBean
+    ServiceBalancers gossipServiceBalancers(ApplicationRouting routing) {
+        return new ServiceBalancers(routing);
+    }
 
     @Bean("gossip.connectionCheck")
     @ConditionalOnMissingBean
@@ -59,6 +72,17 @@ public final class GossipLoadBalancerAutoConfiguration {
         @ConditionalOnMissingBean
         IncomingRequest.ServletFilter gossipIncomingServletRequestFilter() {
             return new IncomingRequest.ServletFilter();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(MeterBinder.class)
+    static class Meters {
+
+        @Bean("gossip.balancerMeters")
+        @ConditionalOnMissingBean
+        BalancerMeters gossipBalancerMeters(NodeLifecycle node) {
+            return new BalancerMeters(node);
         }
     }
 }

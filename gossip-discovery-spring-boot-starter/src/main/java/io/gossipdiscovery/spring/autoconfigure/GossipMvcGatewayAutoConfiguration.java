@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
-import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.loadbalancer.FailoverHeader;
+import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Bean;
         afterName = "org.springframework.cloud.gateway.server.mvc.GatewayServerMvcAutoConfiguration")
 @ConditionalOnClass(name = "org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange")
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
-@ConditionalOnBean(ConnectionCheck.class)
+@ConditionalOnBean(ServiceBalancers.class)
 public final class GossipMvcGatewayAutoConfiguration {
     @Bean("gossip.mvcGatewayFailoverHeader")
     @ConditionalOnMissingBean

@@ -20,8 +20,8 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
  * io.gossipdiscovery.catalog.Selection selection} of the service.
  *
  * <p>The result does not depend on the outcome of this application's calls, because gateway routes
- * and Spring Boot Admin also use it. It therefore includes instances that the load balancer skips,
- * such as those without a port or with failed connections.
+ * and Spring Boot Admin also use it. It therefore includes instances to which connections fail.
+ * Instances without a port are listed only if no instance of their service has one.
  *
  * <p>Thread-safe. It does no I/O, and takes no lock while nothing changes. If the network fails, it
  * returns the last known instances. Service names are not case-sensitive.
@@ -48,11 +48,23 @@ public class GossipDiscoveryClient implements DiscoveryClient {
      */
     @UnstableApi
     public GossipDiscoveryClient(GossipNode node, int order, List<InstanceFilter> filters) {
+        this(node, order, filters, false);
+    }
+
+    /**
+     * Creates a client that may also list another site.
+     *
+     * @param failsOver whether a service without local instances lists those of its standby site. That is safe only
+     *     with the starter's load balancer, which keeps calls from looping between sites
+     */
+    @UnstableApi
+    public GossipDiscoveryClient(GossipNode node, int order, List<InstanceFilter> filters, boolean failsOver) {
         this.node = node;
         this.order = order;
         List<InstanceFilter> all = List.copyOf(filters);
         this.filter = instance -> all.stream().allMatch(it -> isWanted(it, new GossipServiceInstance(instance)));
-        this.listing = Router.create().withFilter(filter).withInstancesWithoutPort();
+        Router router = Router.create().withFilter(filter).forListing();
+        this.listing = failsOver ? router : router.withoutFailover();
     }
 
     /** Returns the test of whether all of this client's instance filters accept an instance. */

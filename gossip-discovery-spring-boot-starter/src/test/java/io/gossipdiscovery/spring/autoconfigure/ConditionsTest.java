@@ -97,7 +97,7 @@ class ConditionsTest {
                 .hasSingleBean(GossipServiceRegistry.class)
                 .hasSingleBean(GossipRegistration.class)
                 .hasSingleBean(GossipAutoServiceRegistration.class)
-                .hasSingleBean(ConnectionCheck.class)
+                .doesNotHaveBean(ConnectionCheck.class)
                 .hasSingleBean(GossipHealthIndicator.class)
                 .hasSingleBean(GossipEndpoint.class)
                 .hasSingleBean(GossipInfoContributor.class)
@@ -150,7 +150,7 @@ class ConditionsTest {
         "spring.cloud.service-registry.enabled=false, GossipRegistration",
         "spring.cloud.service-registry.auto-registration.enabled=false, GossipRegistration",
         "gossip.discovery.registration.enabled=false, GossipAutoServiceRegistration",
-        "spring.cloud.loadbalancer.enabled=false, ConnectionCheck",
+        "spring.cloud.loadbalancer.enabled=false, GossipCalledServicesAutoConfiguration",
         "management.health.gossip.enabled=false, GossipHealthIndicator",
         "management.info.gossip.enabled=false, GossipInfoContributor",
         "management.info.defaults.enabled=false, GossipInfoContributor",
@@ -182,7 +182,7 @@ class ConditionsTest {
         return Stream.of(
                 arguments(Flux.class, GossipReactiveDiscoveryClient.class),
                 arguments(WebClient.class, GossipReactiveDiscoveryClient.class),
-                arguments(LoadBalancerClientFactory.class, ConnectionCheck.class),
+                arguments(LoadBalancerClientFactory.class, GossipCalledServicesAutoConfiguration.class),
                 arguments(HealthIndicator.class, GossipHealthIndicator.class),
                 arguments(Endpoint.class, GossipEndpoint.class),
                 arguments(InfoContributor.class, GossipInfoContributor.class),

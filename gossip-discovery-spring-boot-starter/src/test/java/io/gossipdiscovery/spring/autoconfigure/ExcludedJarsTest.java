@@ -108,6 +108,7 @@ class ExcludedJarsTest {
             try (ConfigurableApplicationContext context = application.run(
                     "--spring.application.name=shop",
                     "--server.port=0",
+                    "--gossip.discovery.load-balancer.enabled=true",
                     "--gossip.discovery.bind.port=0",
                     "--gossip.discovery.seeds=",
                     "--management.endpoints.web.exposure.include=*",

@@ -34,11 +34,12 @@ class LazyInitializationTest {
             "gossipReactiveDiscoveryClient",
             "gossip.feignFailoverHeader",
             "gossip.webFluxGatewayFilter",
-            "gossip.feignHeaders",
-            "gossip.webClientHeaders",
+            "gossip.serviceBalancers",
+            "gossip.balancerMeters",
+            "gossip.webClientFailoverHeader",
             "gossip.webClientFilter");
 
-    private final Applications applications = new Applications();
+    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
 
     @AfterEach
     void close() {

@@ -91,6 +91,7 @@ final class Cluster implements AutoCloseable {
                         "--spring.jackson.default-property-inclusion=non_null",
                         "--management.endpoints.web.exposure.include=gossip",
                         "--gossip.discovery.cluster=" + NAME,
+                        "--gossip.discovery.load-balancer.enabled=true",
                         "--gossip.discovery.instance-id=gateway-1",
                         "--gossip.discovery.zone=a",
                         "--gossip.discovery.bind.address=" + network + ".1.0.2",

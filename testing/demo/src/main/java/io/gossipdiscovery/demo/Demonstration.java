@@ -44,7 +44,7 @@ public final class Demonstration implements AutoCloseable {
     private static final int CALLS_TO_COUNT = 60;
     private static final String FAILED = "failed";
 
-    private final SampleSystem system = new SampleSystem(CLUSTER);
+    private final SampleSystem system = new SampleSystem(CLUSTER, "--gossip.discovery.load-balancer.enabled=true");
     private final Set<SampleProcess> sick = new HashSet<>();
     private final ScheduledExecutorService calls = Executors.newSingleThreadScheduledExecutor();
 

@@ -33,7 +33,12 @@ class SitesGuideIT extends GuideWalkthrough {
         on("10.2.0.11")
                 .startApplication(
                         "orders", Set.of(STARTER), page.block("cluster: west").text());
-        Server shop = caller.startApplication("shop", Set.of(STARTER), east, "calls: orders");
+        Server shop = caller.startApplication(
+                "shop",
+                Set.of(STARTER),
+                east,
+                page.block("load-balancer.enabled").text(),
+                "calls: orders");
         shop.awaitAnswersFrom(EAST);
         caller.check(page.block("gossip sites --"));
         awaitLinksOfWest();

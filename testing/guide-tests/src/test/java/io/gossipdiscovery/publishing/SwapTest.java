@@ -42,9 +42,8 @@ class SwapTest {
             "lost configuration .*(Jackson2|Gson).*",
             // The starter brings Netty. This configuration only sets its leak detection.
             "gained configuration .*NettyAutoConfiguration",
-            // The starter needs no cache, and its filter for WebClient reports cancellations.
-            "lost configuration .*LoadBalancerCacheAutoConfiguration.*",
-            "lost configuration .*#loadBalancerExchangeFilterFunction");
+            // The starter brings its own cache.
+            "lost configuration .*LoadBalancerCacheAutoConfiguration.*");
 
     private static Path projects;
     private static HttpServer echo;

@@ -18,6 +18,8 @@ import org.springframework.context.ConfigurableApplicationContext;
  * seed of the others.
  */
 final class Applications implements AutoCloseable {
+    static final String LOAD_BALANCER = "gossip.discovery.load-balancer.enabled=true";
+
     private static final List<String> DEFAULTS = List.of(
             "server.port=0",
             "gossip.discovery.bind.port=0",
@@ -32,6 +34,12 @@ final class Applications implements AutoCloseable {
     private final String cluster = "test-" + UUID.randomUUID();
     private final Deque<ConfigurableApplicationContext> contexts = new ArrayDeque<>();
     private String seed = "";
+    private final List<String> common;
+
+    /** Takes the properties that all applications get. */
+    Applications(String... common) {
+        this.common = List.of(common);
+    }
 
     /** Starts an application with Spring MVC. */
     ConfigurableApplicationContext start(String name, Class<?> source, String... properties) {
@@ -54,6 +62,7 @@ final class Applications implements AutoCloseable {
             boolean isServlet = type == WebApplicationType.SERVLET;
             all.add("spring.cloud.gateway.server.webmvc.enabled=" + isServlet);
         }
+        all.addAll(common);
         all.addAll(List.of(properties));
         Map<String, String> arguments = new LinkedHashMap<>();
         all.forEach(pair -> arguments.put(pair.split("=")[0], "--" + pair));

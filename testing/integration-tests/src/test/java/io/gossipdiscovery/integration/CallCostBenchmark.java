@@ -31,6 +31,7 @@ class CallCostBenchmark {
     private static final int CALLS_PER_ROUND = 10_000;
     private static final double MAX_RATIO = 1.5;
     private static final double MAX_RATIO_TO_PLAIN = 2.2;
+    private static final double MAX_DEFAULT_RATIO_TO_PLAIN = 1.2;
 
     /** The averages of one call. */
     private record Cost(double micros, double kilobytes) {
@@ -49,6 +50,7 @@ class CallCostBenchmark {
     })
     void aThousandInstancesCostNoMoreThanThree(boolean isReactive, String mode, HttpStatus status) {
         String[] settings = {
+            Applications.LOAD_BALANCER,
             "spring.cloud.discovery.reactive.enabled=" + isReactive,
             "spring.cloud.loadbalancer.configurations=" + mode,
             "spring.cloud.loadbalancer.zone=a"
@@ -88,7 +90,9 @@ class CallCostBenchmark {
     @ValueSource(booleans = {false, true})
     void weightsCostLittleMoreThanWithPlainSpringCloud(boolean isReactive) {
         String[] settings = {
-            "spring.cloud.discovery.reactive.enabled=" + isReactive, "spring.cloud.loadbalancer.configurations=weighted"
+            Applications.LOAD_BALANCER,
+            "spring.cloud.discovery.reactive.enabled=" + isReactive,
+            "spring.cloud.loadbalancer.configurations=weighted"
         };
         List<Instance> weighted = instances(30).stream()
                 .map(it -> it.withMetadata("weight", String.valueOf(100 - it.port() % 7)))
@@ -108,13 +112,30 @@ class CallCostBenchmark {
 
     /** Measures elapsed time, which includes the time that threads wait for the balancer's lock. */
     @ParameterizedTest
-    @CsvSource({"false, 1", "false, 64", "true, 1", "true, 64"})
-    void aCallCostsLittleMoreThanWithPlainSpringCloud(boolean isReactive, int threads) throws Exception {
+    @CsvSource({
+        "false, 1, false",
+        "false, 64, false",
+        "true, 1, false",
+        "true, 64, false",
+        "false, 1, true",
+        "false, 64, true",
+        "true, 1, true",
+        "true, 64, true"
+    })
+    void aCallCostsLittleMoreThanWithPlainSpringCloud(boolean isReactive, int threads, boolean hasLoadBalancer)
+            throws Exception {
         String setting = "spring.cloud.discovery.reactive.enabled=" + isReactive;
         ExecutorService pool = Executors.newFixedThreadPool(threads);
         try (Applications first = new Applications();
                 Applications second = new Applications()) {
-            RestClient ours = client(ComparedCallers.start(first, instances(3), true, setting), HttpStatus.OK);
+            RestClient ours = client(
+                    ComparedCallers.start(
+                            first,
+                            instances(3),
+                            true,
+                            setting,
+                            "gossip.discovery.load-balancer.enabled=" + hasLoadBalancer),
+                    HttpStatus.OK);
             RestClient plain = client(ComparedCallers.start(second, instances(3), false, setting), HttpStatus.OK);
             List<Double> ratios = new ArrayList<>();
             for (int round = 0; round < ROUNDS; round++) {
@@ -122,9 +143,11 @@ class CallCostBenchmark {
             }
             Collections.sort(ratios);
             double median = ratios.get(ROUNDS / 2);
-            System.out.printf("reactive %s, %d threads: %.2f times plain Spring Cloud%n", isReactive, threads, median);
+            System.out.printf(
+                    "our load balancer %s, reactive %s, %d threads: %.2f times plain Spring Cloud%n",
+                    hasLoadBalancer, isReactive, threads, median);
 
-            assertThat(median).isLessThan(MAX_RATIO_TO_PLAIN);
+            assertThat(median).isLessThan(hasLoadBalancer ? MAX_RATIO_TO_PLAIN : MAX_DEFAULT_RATIO_TO_PLAIN);
         } finally {
             pool.shutdownNow();
         }

@@ -11,7 +11,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.integration.CallerApplications.Reactive;
 import io.gossipdiscovery.integration.CallerApplications.Servlet;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -85,11 +85,7 @@ final class Callers implements AutoCloseable {
          * Makes the load balancer forget what an earlier case has taught it, by emptying its list.
          */
         void forgetEarlierCalls() {
-            application
-                    .getBean(ApplicationRouting.class)
-                    .balancer(SERVICE)
-                    .ifPresent(it -> it.useOther(
-                            List.of(), application.getBean(GossipNode.class).catalog()));
+            application.getBean(ServiceBalancers.class).balancer(SERVICE).ifPresent(it -> it.useMerged(List.of()));
         }
     }
 
@@ -101,7 +97,6 @@ final class Callers implements AutoCloseable {
         this.connectTimeout = connectTimeout;
         this.readTimeout = readTimeout;
         List<String> all = new ArrayList<>(List.of(properties));
-        all.add("gossip.discovery.load-balancer.ejection-time=1m");
         all.add("logging.level.root=off");
         servlet = servletCluster.start("servlet", Servlet.class, all.toArray(String[]::new));
         all.add("spring.cloud.gateway.server.webflux.enabled=true");

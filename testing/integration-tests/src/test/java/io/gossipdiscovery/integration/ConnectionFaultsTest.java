@@ -11,7 +11,7 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.integration.Callers.Caller;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.net.URI;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 
 /** What each client and gateway does if a connection fails, is redirected, or must use TLS. */
@@ -71,8 +71,8 @@ class ConnectionFaultsTest {
     void start() {
         // Of two calls, one must go to the faulty instance, also after it has failed many times.
         String inTurn = "gossip.discovery.load-balancer.choice=round-robin";
-        once = new Callers(inTurn);
-        retrying = new Callers(inTurn, "spring.cloud.loadbalancer.retry.enabled=true");
+        once = new Callers(Applications.LOAD_BALANCER, inTurn);
+        retrying = new Callers(Applications.LOAD_BALANCER, inTurn, "spring.cloud.loadbalancer.retry.enabled=true");
     }
 
     @AfterAll
@@ -230,14 +230,15 @@ class ConnectionFaultsTest {
     private static int callable(Caller caller) {
         return caller.application()
                 .getBean(LoadBalancerClientFactory.class)
-                .getInstance(SERVICE, DiscoveryClient.class)
-                .getInstances(SERVICE)
+                .getInstance(SERVICE, ServiceInstanceListSupplier.class)
+                .get()
+                .blockFirst(LIMIT)
                 .size();
     }
 
     private static boolean isEjected(Caller caller, Instance instance) {
         return caller.application()
-                .getBean(ApplicationRouting.class)
+                .getBean(ServiceBalancers.class)
                 .balancer(SERVICE)
                 .map(it -> it.balancer().snapshot(System.nanoTime()).ejections())
                 .filter(it -> it.containsKey(Target.of(instance)))

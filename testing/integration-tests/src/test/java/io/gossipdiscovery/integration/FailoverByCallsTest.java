@@ -10,7 +10,7 @@ import io.gossipdiscovery.integration.Callers.Caller;
 import io.gossipdiscovery.internal.calls.balancer.CallStatistics;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.net.Socket;
@@ -44,7 +44,7 @@ class FailoverByCallsTest {
     /** After this many faults in a row, a priority loses its calls. */
     private static final int FAULTS = 7;
 
-    private final Callers callers = new Callers();
+    private final Callers callers = new Callers(Applications.LOAD_BALANCER);
 
     /** They stay open, so that no later case gets a port that the callers remember. */
     private final List<Backend> backends = new ArrayList<>();
@@ -126,7 +126,7 @@ class FailoverByCallsTest {
         assertThat(statistics(application, here).running()).isZero();
         assertThat(statistics(application, here).failures()).isEqualTo(FAULTS);
         assertThat(application
-                        .getBean(ApplicationRouting.class)
+                        .getBean(ServiceBalancers.class)
                         .select(application.getBean(GossipNode.class).catalog(), SERVICE, System.nanoTime())
                         .failover())
                 .hasValueSatisfying(it -> assertThat(it.shares()).containsOnlyKeys("us"));
@@ -180,7 +180,7 @@ class FailoverByCallsTest {
     }
 
     private static CallStatistics statistics(ConfigurableApplicationContext caller, Backend backend) {
-        return caller.getBean(ApplicationRouting.class)
+        return caller.getBean(ServiceBalancers.class)
                 .balancer(SERVICE)
                 .orElseThrow()
                 .balancer()

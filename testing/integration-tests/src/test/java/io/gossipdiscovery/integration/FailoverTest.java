@@ -8,7 +8,7 @@ import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("release")
 class FailoverTest {
-    private final Callers callers = new Callers();
+    private final Callers callers = new Callers(Applications.LOAD_BALANCER);
     private int round;
 
     @AfterAll
@@ -70,7 +70,7 @@ class FailoverTest {
      * After a failover, calls return gradually, so it takes several to reach the local instance.
      */
     private static List<Boolean> callUntilEjected(Callers.Caller caller, int port) {
-        ApplicationRouting routing = caller.application().getBean(ApplicationRouting.class);
+        ServiceBalancers routing = caller.application().getBean(ServiceBalancers.class);
         List<Boolean> results = new ArrayList<>();
         until(() -> {
             results.add(caller.succeeds("http", "POST", "pay"));

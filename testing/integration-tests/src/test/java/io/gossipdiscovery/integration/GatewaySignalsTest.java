@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.net.Socket;
@@ -37,7 +37,7 @@ import reactor.core.publisher.Mono;
 /** What the load balancer learns from the WebFlux gateway. */
 @TestInstance(Lifecycle.PER_CLASS)
 class GatewaySignalsTest {
-    private final Applications applications = new Applications();
+    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
     private final ConfigurableApplicationContext gateway = applications.start(
             WebApplicationType.REACTIVE,
             "gateway",
@@ -69,7 +69,7 @@ class GatewaySignalsTest {
                     .join();
         }
 
-        var balancer = gateway.getBean(ApplicationRouting.class)
+        var balancer = gateway.getBean(ServiceBalancers.class)
                 .balancer("chat")
                 .orElseThrow()
                 .balancer();
@@ -115,7 +115,7 @@ class GatewaySignalsTest {
         }
 
         GossipNode node = gateway.getBean(GossipNode.class);
-        assertThat(gateway.getBean(ApplicationRouting.class)
+        assertThat(gateway.getBean(ServiceBalancers.class)
                         .select(node.catalog(), "uploads", System.nanoTime())
                         .failover())
                 .isEmpty();

@@ -48,7 +48,7 @@ class GatewayTest {
     private static final String ROUTES = "spring.cloud.gateway.server.webflux.routes";
     private static final String EJECT_FOR_LONG = "gossip.discovery.load-balancer.ejection-time=1m";
 
-    private final Applications applications = new Applications();
+    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
     private ConfigurableApplicationContext gateway;
 
     @BeforeAll

@@ -27,7 +27,7 @@ class HttpInterfaceImpostorTest {
     @ParameterizedTest
     @ValueSource(classes = {WithRestClient.class, WithWebClient.class})
     void anImpostorGetsNoRequest(Class<?> source) throws IOException {
-        try (Applications applications = new Applications()) {
+        try (Applications applications = new Applications(Applications.LOAD_BALANCER)) {
             ApplicationContext caller = applications.start(
                     "caller",
                     source,

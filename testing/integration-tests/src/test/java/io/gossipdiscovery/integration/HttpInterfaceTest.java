@@ -26,7 +26,7 @@ import org.springframework.web.service.registry.ImportHttpServices;
 class HttpInterfaceTest {
     private static final int CALLS = 20;
 
-    private final Applications applications = new Applications();
+    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
     private final Set<String> ports = new HashSet<>();
     private ConfigurableApplicationContext caller;
 

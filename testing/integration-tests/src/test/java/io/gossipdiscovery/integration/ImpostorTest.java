@@ -29,8 +29,9 @@ class ImpostorTest {
     static final String HOST = "a.store.shop.internal";
     private static final int CALLS = 4;
 
-    private final Callers protectedCallers = new Callers("spring.main.sources=" + Recipe.class.getName());
-    private final Callers control = new Callers();
+    private final Callers protectedCallers =
+            new Callers(Applications.LOAD_BALANCER, "spring.main.sources=" + Recipe.class.getName());
+    private final Callers control = new Callers(Applications.LOAD_BALANCER);
 
     static class Recipe {
         @Bean

@@ -34,8 +34,8 @@ class IngressLoopTest {
 
     @Test
     void aCallCrossesToAnotherSiteOnlyOnce() throws Exception {
-        try (Applications eu = new Applications();
-                Applications us = new Applications()) {
+        try (Applications eu = new Applications(Applications.LOAD_BALANCER);
+                Applications us = new Applications(Applications.LOAD_BALANCER)) {
             ConfigurableApplicationContext servlet =
                     eu.start("ingress", ServletIngress.class, "logging.level.root=off");
             ConfigurableApplicationContext reactive =

@@ -26,10 +26,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * One of three real processes is lost while all clients and gateways call them. The scenario runs
+ * One of two real processes is lost while all clients and gateways call them. The scenario runs
  * in another JVM, which has a network namespace of its own.
  */
 @Tag("release")
@@ -56,14 +57,15 @@ class LostInstanceTest {
         CUT_OFF
     }
 
-    @Test
-    void callsFailOnlyUntilGossipHasNoticedAndNoPostRunsTwice() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void callsFailOnlyUntilGossipHasNoticedAndNoPostRunsTwice(boolean hasLoadBalancer) {
         assumeTrue(
                 List.of("unshare", "ip", "nft").stream()
                         .allMatch(it -> ChildProcess.find(it).isPresent()),
                 "needs unshare, ip and nft");
         List<String> command = new ArrayList<>(UNSHARE);
-        command.addAll(java(Scenario.class));
+        command.addAll(java(Scenario.class, String.valueOf(hasLoadBalancer)));
 
         ChildProcess.Result result = ChildProcess.run("", command);
 
@@ -88,22 +90,32 @@ class LostInstanceTest {
                 .self()
                 .address()
                 .toString();
-        private final Callers callers = new Callers(
-                CONNECT_TIMEOUT, READ_TIMEOUT, "gossip.discovery.cluster=default", "gossip.discovery.seeds=" + seed);
+        private final Callers callers;
         private final ExecutorService threads = Executors.newCachedThreadPool();
         private final Queue<String> posts = new ConcurrentLinkedQueue<>();
         private final Queue<String> failures = new ConcurrentLinkedQueue<>();
 
+        Scenario(boolean hasLoadBalancer) {
+            callers = new Callers(
+                    CONNECT_TIMEOUT,
+                    READ_TIMEOUT,
+                    "gossip.discovery.cluster=default",
+                    "gossip.discovery.seeds=" + seed,
+                    "gossip.discovery.load-balancer.enabled=" + hasLoadBalancer);
+        }
+
         public static void main(String[] arguments) {
             try {
                 ChildProcess.runOrFail("", List.of(ChildProcess.tool("ip"), "link", "set", "lo", "up"));
-                Scenario scenario = new Scenario();
+                boolean hasLoadBalancer = Boolean.parseBoolean(arguments[0]);
+                Scenario scenario = new Scenario(hasLoadBalancer);
                 scenario.start("127.0.1.1", new Semaphore(0));
-                scenario.start("127.0.1.2", new Semaphore(0));
                 for (Fault fault : Fault.values()) {
-                    scenario.loseAThirdInstance(fault);
+                    scenario.loseASecondInstance(fault);
                 }
-                scenario.callAnUnreachablePort();
+                if (hasLoadBalancer) {
+                    scenario.callAnUnreachablePort();
+                }
                 System.exit(0);
             } catch (Exception | AssertionError e) {
                 e.printStackTrace();
@@ -111,7 +123,7 @@ class LostInstanceTest {
             }
         }
 
-        private void loseAThirdInstance(Fault fault) throws InterruptedException {
+        private void loseASecondInstance(Fault fault) throws InterruptedException {
             String host = "127.0.2." + (fault.ordinal() + 1);
             Semaphore gets = new Semaphore(0);
             try (ChildProcess victim = start(host, gets)) {
@@ -130,7 +142,7 @@ class LostInstanceTest {
                 CompletableFuture.allOf(running, callWithEach()).join();
                 for (GossipDiscovery node : callers.nodes()) {
                     await().atMost(LIMIT)
-                            .until(() -> node.select(SERVICE).instances().size() == 2);
+                            .until(() -> node.select(SERVICE).instances().size() == 1);
                 }
                 System.out.println(fault + ": " + failures.size() + " calls failed");
                 failures.clear();

@@ -10,8 +10,8 @@ import io.gossipdiscovery.integration.Callers.Caller;
 import io.gossipdiscovery.internal.calls.balancer.Balancer;
 import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
+import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
+import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,7 +40,7 @@ class OutlierInstanceTest {
     /** With turns, the sick instance would get half of the calls. */
     private static final int FEW = CALLS / 4;
 
-    private final Callers callers = new Callers();
+    private final Callers callers = new Callers(Applications.LOAD_BALANCER);
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
     /** They stay open, so that no later case gets a port that the callers remember. */
@@ -128,7 +128,7 @@ class OutlierInstanceTest {
      */
     private void awaitAvoidance(Caller caller) {
         Balancer<ServiceInstance> balancer = caller.application()
-                .getBean(ApplicationRouting.class)
+                .getBean(ServiceBalancers.class)
                 .balancer(SERVICE)
                 .orElseThrow()
                 .balancer();
@@ -146,7 +146,7 @@ class OutlierInstanceTest {
             if (good != null && polls.incrementAndGet() > 500) {
                 Duration usual = balancer.snapshot(now)
                         .statistics()
-                        .get(ServiceBalancer.targetOf(good))
+                        .get(ServiceInstances.targetOf(good))
                         .time();
                 balancer.start(good, now - usual.toNanos()).end(Outcome.SUCCESS, now);
             }

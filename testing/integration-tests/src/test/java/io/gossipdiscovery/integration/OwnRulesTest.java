@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -78,10 +79,12 @@ class OwnRulesTest {
             Map.of("weight", "2", "hint", "blue", "zone", "b"),
             Map.of("weight", "1", "hint", "green", "zone", "b"));
 
-    private final Applications applications = new Applications();
+    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
+    private final Applications ownCluster = new Applications(SPRING + "cache.ttl=1h");
     private final Map<String, List<Backend>> backends = new HashMap<>();
     private ConfigurableApplicationContext plain;
     private ConfigurableApplicationContext ours;
+    private ConfigurableApplicationContext discoveryOnly;
 
     @BeforeAll
     void start() throws IOException {
@@ -97,16 +100,20 @@ class OwnRulesTest {
         }
         plain = start(asFixedList(instances));
         ours = start(List.of());
-        GossipNode node = ours.getBean(GossipNode.class);
-        node.discovery().replace(List.of(), instances);
-        await().atMost(LIMIT)
-                .until(() ->
-                        SERVICES.stream().allMatch(it -> node.catalog().all(it).size() == 3));
+        discoveryOnly = ownCluster.start("caller", Team.class);
+        for (ConfigurableApplicationContext caller : List.of(ours, discoveryOnly)) {
+            GossipNode node = caller.getBean(GossipNode.class);
+            node.discovery().replace(List.of(), instances);
+            await().atMost(LIMIT)
+                    .until(() -> SERVICES.stream()
+                            .allMatch(it -> node.catalog().all(it).size() == 3));
+        }
     }
 
     @AfterAll
     void close() throws IOException {
         applications.close();
+        ownCluster.close();
         for (Backend backend : backends.values().stream().flatMap(List::stream).toList()) {
             backend.close();
         }
@@ -169,12 +176,12 @@ class OwnRulesTest {
     }
 
     @Test
-    void aPreferenceDoesNotPinCallsToAnInstanceThatRefuses() throws IOException {
+    void aHintStaysWithAnInstanceThatRefusesAsWithPlainSpringCloud() throws IOException {
         backends.get("pinned").get(0).close();
 
-        assertThatException().isThrownBy(() -> call(plain, "pinned", "X-SC-LB-Hint", "red"));
-        List<Integer> calls = call(ours, "pinned", "X-SC-LB-Hint", "red");
-        assertThat(calls.get(1) + calls.get(2)).isEqualTo(CALLS);
+        for (ConfigurableApplicationContext caller : List.of(plain, ours, ours)) {
+            assertThatException().isThrownBy(() -> call(caller, "pinned", "X-SC-LB-Hint", "red"));
+        }
     }
 
     @Test
@@ -192,9 +199,10 @@ class OwnRulesTest {
     }
 
     @Test
-    void aSupplierThatSwitchesThreadsDoesNotPreventAFailover() throws IOException {
+    void anOwnSupplierGetsTheStandbySiteOnceNoLocalInstanceIsLeft() throws IOException {
         try (Backend far = Backend.plain()) {
-            backends.get("asynchronous").forEach(it -> it.answerWith("503 Service Unavailable"));
+            GossipDiscovery node = ours.getBean(GossipNode.class).discovery();
+            node.select("asynchronous").instances().forEach(node::deregister);
             Sites.importIngress(
                     ours.getBean(GossipNode.class).discovery(),
                     "us",
@@ -203,7 +211,7 @@ class OwnRulesTest {
 
             call(ours, "asynchronous");
 
-            assertThat(far.arrivals).hasSizeGreaterThan(CALLS / 2);
+            assertThat(far.arrivals).hasSize(CALLS);
         }
     }
 
@@ -215,7 +223,7 @@ class OwnRulesTest {
 
         assertThat(call(ours, "frozen-list")).allMatch(it -> it > 0);
 
-        assertThat(ours.getBean(ApplicationRouting.class)
+        assertThat(ours.getBean(ServiceBalancers.class)
                         .select(node.catalog(), "frozen-list", System.nanoTime())
                         .failover())
                 .isEmpty();
@@ -232,18 +240,20 @@ class OwnRulesTest {
     @ValueSource(strings = {"cached", "cached-then-hinted"})
     void aCachedSupplierIsAskedOnceUntilTheInstancesChange(String service) throws IOException {
         backends.get(service).get(0).answerWith("200 OK");
-        for (ConfigurableApplicationContext caller : List.of(plain, ours)) {
+        for (ConfigurableApplicationContext caller : List.of(plain, ours, discoveryOnly)) {
             Cached.lookups.set(0);
-            call(caller, service);
+            IntStream.range(0, 200).forEach(i -> status(caller, "http://" + service + "/"));
             assertThat(Cached.lookups).hasValue(1);
         }
 
-        try (Backend added = Backend.plain()) {
-            ours.getBean(GossipNode.class)
-                    .discovery()
-                    .register(Instance.of(service, "added", "127.0.0.1", added.port()));
-            call(ours, service);
-            assertThat(added.arrivals).isNotEmpty();
+        for (ConfigurableApplicationContext caller : List.of(ours, discoveryOnly)) {
+            try (Backend added = Backend.plain()) {
+                caller.getBean(GossipNode.class)
+                        .discovery()
+                        .register(Instance.of(service, "added", "127.0.0.1", added.port()));
+                call(caller, service);
+                assertThat(added.arrivals).isNotEmpty();
+            }
         }
     }
 

@@ -121,6 +121,13 @@ class RetryRecipesTest {
     void aGetIsTriedTwiceAndAPostOnce(String client) {
         breakBothInstances(callers);
 
+        try {
+            System.out.println("DBG " + client
+                    + callers.byName.get(client).send().send("stock", "PUT", "") + faulty.arrivals + healthy.arrivals);
+            faulty.arrivals.clear();
+            healthy.arrivals.clear();
+        } catch (Exception e) {
+        }
         assertThat(succeeds(client, "POST")).isFalse();
         assertThat(faulty.arrivals.size() + healthy.arrivals.size()).isOne();
         callers.takeAttempts();

@@ -10,13 +10,26 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.util.ClassUtils;
 
 /** Every client and both gateways send what they send with plain Spring Cloud, and exactly as often. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SameRequestsTest {
 
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Matches the names of the interfaces through which a bean takes part in a request. */
+    private static final String CALL_HANDLING =
+            ".*(Filter|FilterFunction|Interceptor|Transformer|LoadBalancer|LoadBalancerClient|ListSupplier|ProxyExchange|Capability|ServletContextInitializer)";
 
     private final Backend first = Backend.plain();
     private final Backend second = Backend.plain();
@@ -33,13 +46,40 @@ class SameRequestsTest {
 
     SameRequestsTest() throws IOException {}
 
-    @AfterEach
+    @AfterAll
     void close() throws IOException {
         threads.shutdownNow();
         ours.close();
         control.close();
         first.close();
         second.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RestTemplate", "WebFlux gateway"})
+    void theBalancersFiltersAndInterceptorsAreThoseOfPlainSpringCloud(String client) {
+        assertThat(callHandlingOf(ours.byName.get(client).application()))
+                .contains(RoundRobinLoadBalancer.class.getName())
+                .containsExactlyInAnyOrderElementsOf(
+                        callHandlingOf(control.byName.get(client).application()));
+    }
+
+    /** Returns the classes of all beans that can touch a request. A proxy or a subclass has another name. */
+    private static List<String> callHandlingOf(ApplicationContext application) {
+        LoadBalancerClientFactory factory = application.getBean(LoadBalancerClientFactory.class);
+        List<Object> parts = new ArrayList<>();
+        for (Object bean : factory.getInstances(Callers.SERVICE, Object.class).values()) {
+            if (ClassUtils.getAllInterfacesAsSet(bean).stream()
+                    .anyMatch(it -> it.getSimpleName().matches(CALL_HANDLING))) {
+                parts.add(bean);
+            }
+            for (Object it = bean;
+                    it instanceof DelegatingServiceInstanceListSupplier outer;
+                    it = outer.getDelegate()) {
+                parts.add(outer.getDelegate());
+            }
+        }
+        return parts.stream().map(it -> it.getClass().getName()).toList();
     }
 
     @Test

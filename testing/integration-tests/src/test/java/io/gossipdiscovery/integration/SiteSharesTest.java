@@ -31,7 +31,7 @@ import org.springframework.context.annotation.Configuration;
 class SiteSharesTest {
     private static final int CALLS = 240;
 
-    private final Applications applications = new Applications();
+    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
     private ConfigurableApplicationContext context;
     private GossipDiscovery node;
 

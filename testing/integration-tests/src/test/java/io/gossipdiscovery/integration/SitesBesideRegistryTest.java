@@ -30,7 +30,7 @@ import org.springframework.context.annotation.Configuration;
 
 /** An application that still reads another registry, in a site that fails over. */
 class SitesBesideRegistryTest {
-    private final Applications applications = new Applications();
+    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
     private final ConfigurableApplicationContext context = applications.start(
             WebApplicationType.NONE,
             "caller",

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.cloud.client.ServiceInstance;
@@ -98,12 +98,16 @@ abstract class Rollouts {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void anInstanceThatEndsGetsNoCallsAlthoughTheOldRegistryStillHasIt(boolean isReactive) {
+    @CsvSource({"true, false", "false, false", "true, true"})
+    void anInstanceThatEndsGetsNoCallsAlthoughTheOldRegistryStillHasIt(boolean isReactive, boolean hasLoadBalancer) {
         ConfigurableApplicationContext stays = instance(old);
         ConfigurableApplicationContext stops = instance(both);
         ConfigurableApplicationContext crashes = instance(both);
-        String[] settings = {LONG_CACHE, "spring.cloud.discovery.reactive.enabled=" + isReactive};
+        String[] settings = {
+            LONG_CACHE,
+            "spring.cloud.discovery.reactive.enabled=" + isReactive,
+            "gossip.discovery.load-balancer.enabled=" + hasLoadBalancer
+        };
         ConfigurableApplicationContext before = caller(old, settings);
         ConfigurableApplicationContext after = caller(both, settings);
         for (ConfigurableApplicationContext caller : List.of(before, after)) {

@@ -11,6 +11,7 @@ import io.gossipdiscovery.internal.calls.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
+import io.gossipdiscovery.internal.catalog.PriorityOrder;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
@@ -101,6 +102,9 @@ interface Client {
         private final Balancer<Endpoint> balancer;
         private final CatalogKeeper node = new CatalogKeeper();
 
+        /** What the discovery client lists. */
+        private List<Endpoint> listed = List.of();
+
         Production(Registry registry, Rule rule, int zone, Dice dice, Timeline timeline) {
             this.registry = registry;
             this.rule = rule;
@@ -117,6 +121,9 @@ interface Client {
                     .stream()
                     .map(this::describe)
                     .toList();
+            listed = PriorityOrder.preferred(candidates, it -> it).stream()
+                    .map(Candidate::instance)
+                    .toList();
             balancer.update(candidates, timeline.nanos());
         }
 
@@ -130,17 +137,12 @@ interface Client {
         @Override
         public Optional<Attempt> start(Wish wish, List<Target> tried) {
             long now = timeline.nanos();
-            List<Endpoint> preferred = rule.apply(balancer.offer(CandidateSubset.PREFERRED, now), wish);
-            return balancer.pickIfHealthy(preferred, tried, now)
-                    .or(() -> pick(CandidateSubset.CONNECTABLE, wish, tried))
-                    .or(() -> balancer.pick(preferred, tried, now))
-                    .or(() -> pick(CandidateSubset.ALL, wish, tried))
-                    .map(it -> attemptOf(balancer.start(it, now)));
-        }
-
-        private Optional<Endpoint> pick(CandidateSubset offer, Wish wish, List<Target> tried) {
-            long now = timeline.nanos();
-            return balancer.pick(rule.apply(balancer.offer(offer, now), wish), tried, now);
+            List<Endpoint> input = switch (rule) {
+                case NONE -> balancer.offer(CandidateSubset.ALL, now);
+                case WEIGHTS, STICKY_SESSION -> balancer.offer(CandidateSubset.PREFERRED, now);
+                default -> listed;
+            };
+            return balancer.pick(rule.apply(input, wish), tried, now).map(it -> attemptOf(balancer.start(it, now)));
         }
 
         private Attempt attemptOf(Call<Endpoint> call) {

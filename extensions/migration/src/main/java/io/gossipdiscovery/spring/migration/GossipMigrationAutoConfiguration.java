@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.migration;
 
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.spring.autoconfigure.ConditionalOnGossipDiscoveryEnabled;
 import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
@@ -19,6 +20,7 @@ import org.springframework.cloud.client.serviceregistry.endpoint.ServiceRegistry
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
 
 /**
  * Merges the instances of another registry with those of gossip.
@@ -33,10 +35,15 @@ public final class GossipMigrationAutoConfiguration {
     @Bean("gossip.registryMerger")
     @ConditionalOnMissingBean
     GossipRegistryMerger gossipRegistryMerger(
-            GossipNode node, ObjectProvider<GossipDiscoveryClient> client, ObjectProvider<InstanceFilter> filters) {
+            GossipNode node,
+            ObjectProvider<GossipDiscoveryClient> client,
+            ObjectProvider<InstanceFilter> filters,
+            Environment environment) {
         GossipDiscoveryClient filtered = client.getIfUnique(
                 () -> new GossipDiscoveryClient(node, 0, filters.orderedStream().toList()));
-        return new GossipRegistryMerger(node, filtered.filter());
+        Router router = Router.create().withFilter(filtered.filter());
+        boolean failsOver = environment.getProperty("gossip.discovery.load-balancer.enabled", Boolean.class, false);
+        return new GossipRegistryMerger(node, failsOver ? router : router.withoutFailover());
     }
 
     @Bean("gossip.compositeClientPostProcessor")

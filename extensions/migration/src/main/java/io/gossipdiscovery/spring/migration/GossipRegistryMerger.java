@@ -4,7 +4,6 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.LruMap;
-import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.routing.Candidate;
@@ -19,7 +18,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -37,10 +35,10 @@ import reactor.core.publisher.Mono;
  */
 final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, AutoCloseable {
     /**
-     * Maximum number of services in {@link #matchers}. At the limit, the least recently used one is
+     * Maximum number of services in each cache. At the limit, the least recently used one is
      * dropped.
      */
-    private static final int MAX_SERVICES = 4096;
+    static final int MAX_SERVICES = 4096;
 
     /** How long the thread that processes membership changes may be idle before it exits. */
     private static final long IDLE_SECONDS = 10;
@@ -65,11 +63,11 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
      * Creates a merger, which combines the instances known to the given node with those of another
      * registry, such as Eureka.
      *
-     * @param filter combines the application's instance filters
+     * @param router applies the application's instance filters
      */
-    GossipRegistryMerger(GossipNode node, Predicate<Instance> filter) {
+    GossipRegistryMerger(GossipNode node, Router router) {
         this.node = node;
-        this.listing = Router.create().withFilter(filter).withInstancesWithoutPort();
+        this.listing = router.forListing();
     }
 
     @Override
@@ -102,7 +100,8 @@ final class GossipRegistryMerger implements RegistryMerger, SmartLifecycle, Auto
      * Creates the cache in which one discovery client or load balancer combines the instances known
      * to gossip with those from another registry, such as Eureka.
      *
-     * @param kept how long a response from the other registry is cached
+     * @param kept how long a response from the other registry is cached. While that registry fails, its last
+     *     response is used for longer
      */
     MergedListCache newLists(boolean prefersGossip, Duration kept) {
         isUsed = true;

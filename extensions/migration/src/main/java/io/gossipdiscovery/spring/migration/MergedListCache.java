@@ -1,12 +1,13 @@
 package io.gossipdiscovery.spring.migration;
 
+import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -57,12 +58,9 @@ final class MergedListCache {
     private final InstanceListMerger merge;
     private final long keptNanos;
 
-    /**
-     * The cached responses of the other registry, keyed by service name. The map needs no size
-     * limit, because only load balancers cache responses, and each uses its own cache for a single
-     * service.
-     */
-    private final Map<String, Answer> kept = new ConcurrentHashMap<>();
+    /** The last response of the other registry for each service. */
+    private final Map<String, Answer> kept =
+            Collections.synchronizedMap(new LruMap<>(GossipRegistryMerger.MAX_SERVICES));
 
     private final AtomicBoolean isFailing = new AtomicBoolean();
 
@@ -100,7 +98,7 @@ final class MergedListCache {
         // Some discovery clients return an empty list when their registry fails. If the list has
         // just become empty, ask the registry again soon.
 
-        keep(
+        kept.put(
                 service,
                 theirs.isEmpty() && last != null && last.isRecent(now)
                         ? new Answer(theirs, last.listedNanos, retryTime(now))
@@ -118,17 +116,11 @@ final class MergedListCache {
         Answer next = last != null && last.isRecent(now)
                 ? new Answer(last.instances, last.listedNanos, retryTime(now))
                 : new Answer(null, now - STALE_NANOS, retryTime(now));
-        keep(service, next);
+        kept.put(service, next);
     }
 
     private long retryTime(long nowNanos) {
         return nowNanos + Math.min(keptNanos, RETRY_NANOS);
-    }
-
-    private void keep(String service, Answer answer) {
-        if (keptNanos > 0) {
-            kept.put(service, answer);
-        }
     }
 
     /**

@@ -78,7 +78,7 @@ public final class Balancer<T> {
 
     /**
      * Returns instances for the application to filter with its own routing rules, for example by
-     * API version. The list is the same object until its contents change.
+     * weights. The list is the same object until its contents change.
      */
     public synchronized List<T> offer(CandidateSubset offer, long nowNanos) {
         return instances.offer(offer, nowNanos);
@@ -105,26 +105,17 @@ public final class Balancer<T> {
     }
 
     /**
-     * Picks one of the instances that the application's routing rules have left of an {@link
-     * #offer}. An instance that is listed twice gets twice as many calls, and one that was not
+     * Picks one of the instances that the application's routing rules have left.
+     * An instance that is listed twice gets twice as many calls, and one that was not
      * passed to {@link #update} counts as healthy.
      */
     public synchronized Optional<T> pick(List<T> left, Collection<Target> tried, long nowNanos) {
         if (left.isEmpty()) {
             return Optional.empty();
         }
+        instances.ejections.expire(nowNanos);
         Member<T> chosen = priorities.choose(instances.levelsOf(left, nowNanos), tried, nowNanos);
         return Optional.of(chosen.candidate().instance());
-    }
-
-    /**
-     * Picks one of these instances, provided that one is healthy or is due for a recovery trial. If
-     * the result is empty, apply the routing rules to a wider {@link CandidateSubset}.
-     */
-    public synchronized Optional<T> pickIfHealthy(List<T> left, Collection<Target> tried, long nowNanos) {
-        return priorities
-                .chooseIfHealthy(instances.levelsOf(left, nowNanos), tried, nowNanos)
-                .map(chosen -> chosen.candidate().instance());
     }
 
     /** Records the start of a call. The application may have chosen the instance itself. */

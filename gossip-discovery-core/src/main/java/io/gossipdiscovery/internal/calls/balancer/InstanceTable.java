@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -179,22 +178,12 @@ final class InstanceTable<T> {
     }
 
     private Offered<T> newOffer(CandidateSubset offer) {
-        List<Member<T>> usable = offer == CandidateSubset.ALL ? members : withoutEjected(members);
-        List<Member<T>> offered = new ArrayList<>(select(offer, usable));
-        // If all instances of an API version are ejected, add them back. Otherwise, the
-        // application's routing rules might send the call to a different version.
-        Set<String> versions = new HashSet<>(Set.of(""));
-        offered.forEach(it -> versions.add(it.candidate().apiVersion()));
-        select(offer, members).stream()
-                .filter(it -> !versions.contains(it.candidate().apiVersion()))
-                .forEach(offered::add);
+        List<Member<T>> offered = offer == CandidateSubset.ALL
+                ? members
+                : PriorityOrder.preferred(withoutEjected(members), Member::candidate);
         List<T> instances =
                 offered.stream().map(it -> it.candidate().instance()).toList();
         return new Offered<>(instances, PriorityLevel.of(withoutEjected(offered)));
-    }
-
-    private List<Member<T>> select(CandidateSubset offer, List<Member<T>> all) {
-        return offer == CandidateSubset.PREFERRED ? PriorityOrder.preferred(all, Member::candidate) : all;
     }
 
     List<PriorityLevel<T>> levels(long nowNanos) {

@@ -5,7 +5,6 @@ import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.model.SiteLink;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.DoubleSupplier;
 
 /**
@@ -40,21 +39,6 @@ final class PriorityChooser {
         trials.countCall(nowNanos);
         double steps = ++picks * GOLDEN_STEP;
         return choose(levels, steps - Math.floor(steps), tried, nowNanos);
-    }
-
-    <T> Optional<Member<T>> chooseIfHealthy(List<PriorityLevel<T>> levels, Collection<Target> tried, long nowNanos) {
-        // The levels contain ejected instances only if there is no other.
-        if (levels.isEmpty() || levels.get(0).members.get(0).record().ejection != null) {
-            return Optional.empty();
-        }
-        if (levels.stream().anyMatch(it -> it.health(nowNanos) == 1)) {
-            return Optional.of(choose(levels, tried, nowNanos));
-        }
-        // The routing rules may never leave these instances of a wider offer, so an overdue trial
-        // has to be made now.
-        List<Member<T>> all = levels.stream().flatMap(it -> it.members.stream()).toList();
-        boolean isTrial = tried.isEmpty() && trials.isOverdue();
-        return Optional.ofNullable(isTrial ? trials.startAmong(all, nowNanos) : null);
     }
 
     /** If the calls are split, {@code fraction}, from 0 to 1, decides which level gets this one. */

@@ -31,7 +31,7 @@ final class RecoveryTrials {
 
     /**
      * Counts down the calls until the next trial call, which tests whether a failing instance has
-     * recovered. A value of 0 means that the trial is due now, and -1 that it is overdue.
+     * recovered. A value of 0 means that the trial is due now.
      */
     private int callsUntilTrial;
 
@@ -51,15 +51,7 @@ final class RecoveryTrials {
 
     void countCall(long nowNanos) {
         boolean isTime = callsUntilTrial > 0 && nowNanos - lastNanos >= INTERVAL_NANOS;
-        callsUntilTrial = isTime ? 0 : Math.max(-1, callsUntilTrial - 1);
-    }
-
-    /**
-     * Returns whether an earlier call should have been a trial, but no trial has started since. A
-     * trial is a call that is sent to a failing instance to test whether it has recovered.
-     */
-    boolean isOverdue() {
-        return callsUntilTrial < 0;
+        callsUntilTrial = isTime ? 0 : Math.max(0, callsUntilTrial - 1);
     }
 
     /**
@@ -89,7 +81,7 @@ final class RecoveryTrials {
      * Chooses one of the failing instances in the list for a trial call, or returns null if none is
      * failing.
      */
-    <T> @Nullable Member<T> startAmong(List<Member<T>> members, long nowNanos) {
+    private <T> @Nullable Member<T> startAmong(List<Member<T>> members, long nowNanos) {
         List<Member<T>> failing =
                 members.stream().filter(it -> it.record().health.needsTrial()).toList();
         if (failing.isEmpty()) {

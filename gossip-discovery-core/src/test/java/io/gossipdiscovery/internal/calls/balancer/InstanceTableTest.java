@@ -2,22 +2,16 @@ package io.gossipdiscovery.internal.calls.balancer;
 
 import static io.gossipdiscovery.internal.calls.balancer.BalancerFixture.healthy;
 import static io.gossipdiscovery.internal.calls.balancer.BalancerFixture.lastResort;
-import static io.gossipdiscovery.internal.calls.balancer.BalancerFixture.share;
 import static io.gossipdiscovery.internal.calls.balancer.BalancerFixture.standby;
 import static io.gossipdiscovery.internal.calls.balancer.ConnectionFailure.REFUSED;
-import static io.gossipdiscovery.internal.calls.balancer.Outcome.ERROR;
-import static io.gossipdiscovery.internal.calls.balancer.Outcome.SUCCESS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +26,6 @@ class InstanceTableTest {
         stock.failToConnect(REFUSED, "b");
 
         assertThat(stock.offer(CandidateSubset.PREFERRED)).containsExactly("a");
-        assertThat(stock.offer(CandidateSubset.CONNECTABLE)).containsExactly("a", "us", "unconfirmed");
         assertThat(stock.offer(CandidateSubset.ALL)).containsExactly("a", "b", "us", "unconfirmed");
     }
 
@@ -47,56 +40,13 @@ class InstanceTableTest {
     }
 
     @Test
-    void nothingEjectedOrFailingIsEnough() {
-        stock.list(healthy("good"), healthy("ejected"), healthy("failing"));
-        stock.failToConnect(REFUSED, "ejected");
-        IntStream.range(0, 7)
-                .forEach(i -> stock.balancer.start("failing", stock.now).end(ERROR, stock.now));
-
-        assertThat(isEnough()).isFalse();
-        assertThat(isEnough("ejected", "failing")).isFalse();
-        assertThat(isEnough("ejected", "failing", "good")).isTrue();
-    }
-
-    @Test
-    void callsReturnAlthoughASubsetOfTheWiderOfferHasOnlyStandbyInstances() {
-        stock.list(healthy("eu"), standby("us"));
-        callLastOfOffer(100, ERROR);
-        assertThat(share(callLastOfOffer(2000, ERROR), "eu")).isCloseTo(0.005, within(0.001));
-
-        callLastOfOffer(3000, SUCCESS);
-
-        assertThat(callLastOfOffer(100, SUCCESS)).containsOnly("eu");
-    }
-
-    /** Makes calls with a rule that leaves only the last instance of each offer. */
-    private List<String> callLastOfOffer(int count, Outcome outcomeHere) {
-        List<String> called = new ArrayList<>();
-        while (called.size() < count) {
-            String host = Stream.of(CandidateSubset.values())
-                    .map(stock::offer)
-                    .map(it -> it.subList(it.size() - 1, it.size()))
-                    .flatMap(it -> stock.balancer.pickIfHealthy(it, List.of(), stock.now).stream())
-                    .findFirst()
-                    .orElseThrow();
-            Call<String> call = stock.balancer.start(host, stock.now);
-            stock.pass(BalancerFixture.CALL_TIME);
-            call.end(host.equals("eu") ? outcomeHere : SUCCESS, stock.now);
-            called.add(host);
-        }
-        return called;
-    }
-
-    @Test
-    void theLastInstanceOfAnApiVersionIsOfferedAndCalledAlthoughItIsEjected() {
+    void theLastInstanceOfAnApiVersionIsCalledAlthoughItIsEjected() {
         stock.list(
                 healthy("old-1").withApiVersion("1"),
                 healthy("old-2").withApiVersion("1"),
                 healthy("new").withApiVersion("2"));
         stock.failToConnect(REFUSED, "old-2", "new");
 
-        assertThat(stock.offer(CandidateSubset.PREFERRED)).containsExactly("old-1", "new");
-        assertThat(stock.offer(CandidateSubset.CONNECTABLE)).containsExactly("old-1", "new");
         assertThat(choose("new")).isEqualTo("new");
         assertThat(stock.call(10)).containsOnly("old-1");
     }
@@ -126,10 +76,6 @@ class InstanceTableTest {
         stock.list(healthy("a"), standby("us"));
 
         assertThat(Stream.generate(() -> choose("US", "A")).limit(10)).containsOnly("A");
-    }
-
-    private boolean isEnough(String... left) {
-        return stock.balancer.pickIfHealthy(List.of(left), List.of(), stock.now).isPresent();
     }
 
     private String choose(String... left) {

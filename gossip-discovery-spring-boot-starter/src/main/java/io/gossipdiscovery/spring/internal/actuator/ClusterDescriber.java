@@ -19,7 +19,7 @@ import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.MemberDescr
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.RegistrarDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ExplanationDescriptor.CallDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.RoutingDecisions.Decision;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Tries;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
@@ -62,13 +62,13 @@ final class ClusterDescriber {
     ClusterDescriber(
             RunningNode running,
             @Nullable GossipServiceRegistry registry,
-            ApplicationRouting routing,
+            ServiceBalancers balancers,
             MissingServiceTracker called) {
         this.running = running;
         this.registry = registry;
         members = running.members();
         members.forEach(it -> membersById.put(it.id(), it));
-        decisions = new RoutingDecisions(running.catalog(), routing, called);
+        decisions = new RoutingDecisions(running.catalog(), balancers, called);
         // An instance is recorded as stopped before it leaves the catalog. In this order, one that
         // stops right now is therefore in at least one of the two.
         for (TerminatedInstance it : running.diagnostics().terminatedInstances()) {

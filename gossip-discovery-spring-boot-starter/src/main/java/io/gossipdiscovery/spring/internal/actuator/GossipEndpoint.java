@@ -11,7 +11,7 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EventDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
@@ -36,23 +36,23 @@ public final class GossipEndpoint {
 
     private final NodeLifecycle node;
     private final @Nullable GossipServiceRegistry registry;
-    private final ApplicationRouting routing;
+    private final ServiceBalancers balancers;
     private final MissingServiceTracker called;
 
     /**
      * Creates the actuator endpoint that reports on the given node.
      *
      * @param registry supplies the instance statuses that an operator set manually; may be null
-     * @param routing says which instances this application calls
+     * @param balancers says which instances this application calls
      */
     public GossipEndpoint(
             NodeLifecycle node,
             @Nullable GossipServiceRegistry registry,
-            ApplicationRouting routing,
+            ServiceBalancers balancers,
             MissingServiceTracker called) {
         this.node = node;
         this.registry = registry;
-        this.routing = routing;
+        this.balancers = balancers;
         this.called = called;
     }
 
@@ -197,6 +197,6 @@ public final class GossipEndpoint {
     }
 
     private ClusterDescriber describer(RunningNode running) {
-        return new ClusterDescriber(running, registry, routing, called);
+        return new ClusterDescriber(running, registry, balancers, called);
     }
 }

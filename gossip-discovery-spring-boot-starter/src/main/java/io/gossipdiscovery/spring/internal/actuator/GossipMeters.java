@@ -4,7 +4,6 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.calls.NamedBalancer;
 import io.gossipdiscovery.internal.calls.balancer.Outcome;
-import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.node.NodeDiagnostics;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -12,7 +11,6 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.spring.internal.actuator.SelfDescriptor.Encryption;
-import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -27,12 +25,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Function;
+import java.util.function.BooleanSupplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,17 +56,14 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     private static final String OTHERS = "other services";
 
     private static final String SERVICE = "gossip.service";
+    private static final String CALLABLE = "gossip.callable.instances";
     private static final String REJECTED = "rejected.";
 
     private final NodeLifecycle node;
     private final Tags tags;
-    private final Map<String, ServiceBalancer> called = new ConcurrentHashMap<>();
     private final List<SiteMeters> sites = new CopyOnWriteArrayList<>();
     private final List<MeterRegistry> registries = new CopyOnWriteArrayList<>();
     private final AtomicReference<@Nullable RunningNode> watched = new AtomicReference<>();
-
-    /** The balancers by tag. Spring creates one for each way in which the name is spelled. */
-    private final Map<String, List<ServiceBalancer>> spellings = new ConcurrentHashMap<>();
 
     /** The called names that have meters. Guarded by this object, like {@link #unknownNames}. */
     private final Set<String> named = new HashSet<>();
@@ -114,10 +109,10 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     }
 
     private void update() {
-        sites.forEach(it -> it.update(called));
+        sites.forEach(SiteMeters::update);
         node.runningNode().filter(it -> watched.getAndSet(it) != it).ifPresent(it -> {
             it.diagnostics().setBalancerListener(this::countCalls);
-            it.watch(catalog -> sites.forEach(meters -> meters.update(called)));
+            it.watch(catalog -> sites.forEach(SiteMeters::update));
         });
     }
 
@@ -170,45 +165,27 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         }
     }
 
-    /** Returns the meters for a service that this application calls. */
-    public MeterBinder ofCalledService(ServiceBalancer balancer, DiscoveryClient client) {
-        return registry -> {
-            if (!tagOf(balancer.service()).equals(OTHERS)) {
-                bindCalledService(registry, balancer, client);
-            }
-        };
+    /** Returns the tags for the meters of a called service, or empty if there is no room for its name. */
+    public Optional<Tags> tagsOf(String service) {
+        return Optional.of(tagOf(service)).filter(it -> !it.equals(OTHERS)).map(it -> tags.and(SERVICE, it));
     }
 
-    private void bindCalledService(MeterRegistry registry, ServiceBalancer balancer, DiscoveryClient client) {
-        String service = tagOf(balancer.service());
-        List<ServiceBalancer> balancers = spellings.computeIfAbsent(service, any -> new CopyOnWriteArrayList<>());
-        balancers.add(balancer);
-        if (called.putIfAbsent(service, balancer) != null) {
-            return;
-        }
-        update();
-        sum("gossip.ejections", service, balancers, it -> it.ejections)
-                .description("Times that this application stopped calling an instance, because it could not connect")
-                .register(registry);
-        sum("gossip.retries", service, balancers, it -> it.retries)
-                .description("Times that the load balancer chose an instance after a failed attempt")
-                .register(registry);
-        sum("gossip.fallback.calls", service, balancers, it -> it.fallbackCalls)
-                .description("Calls that this application sent to the fallback address")
-                .register(registry);
-        for (boolean isSlow : List.of(false, true)) {
-            gauge("gossip.outlier.instances", running -> countOutliers(balancers, isSlow))
-                    .tags(SERVICE, service, "reason", isSlow ? "slow" : "failing")
-                    .description("Instances that answer this application worse than their siblings, beyond"
-                            + " chance, by reason: failing or slow")
-                    .register(registry);
-        }
-        Gauge.builder("gossip.callable.instances", client, it -> countCallable(balancer, it))
-                .tags(tags)
-                .tag(SERVICE, service)
-                .description(
-                        "Instances that this application can call without failover, for each service it has called")
-                .register(registry);
+    /**
+     * Adds the gauge of a called service's instances.
+     *
+     * @param usesFallback whether the fallback has answered the latest call. It then counts as an instance
+     */
+    public synchronized void bindCallable(
+            String service, DiscoveryClient client, BooleanSupplier usesFallback, MeterRegistry registry) {
+        tagsOf(service)
+                .filter(it -> registry.find(CALLABLE).tags(it).gauge() == null)
+                .ifPresent(it -> Gauge.builder(
+                                CALLABLE,
+                                () -> Math.max(countCallable(service, client), usesFallback.getAsBoolean() ? 1 : 0))
+                        .tags(it)
+                        .description(
+                                "Instances that this application can call without failover, for each service it has called")
+                        .register(registry));
     }
 
     private void bindProblems(MeterRegistry registry) {
@@ -338,16 +315,6 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         return FunctionCounter.builder(name, node, valueIfRunning(value)).tags(tags);
     }
 
-    private FunctionCounter.Builder<List<ServiceBalancer>> sum(
-            String name, String service, List<ServiceBalancer> parts, Function<ServiceBalancer, LongAdder> count) {
-        return FunctionCounter.builder(
-                        name,
-                        parts,
-                        all -> all.stream().map(count).mapToLong(LongAdder::sum).sum())
-                .tags(tags)
-                .tag(SERVICE, service);
-    }
-
     private static ToDoubleFunction<NodeLifecycle> valueIfRunning(ToDoubleFunction<RunningNode> value) {
         return node -> node.runningNode().map(value::applyAsDouble).orElse(0.0);
     }
@@ -356,29 +323,12 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
      * Counts the callable instances of a service. Instances of other sites count only if the name
      * has a site suffix, so that a failover does not hide a local outage.
      */
-    private static long countCallable(ServiceBalancer balancer, DiscoveryClient client) {
-        String service = balancer.service();
+    private static long countCallable(String service, DiscoveryClient client) {
         boolean namesSite = ServiceName.parse(service).site().isPresent();
         return client.getInstances(service).stream()
                 .filter(it -> namesSite || !ServiceInstances.isRemote(it))
-                .filter(it -> !balancer.isFallback(it) || balancer.usesFallback())
+                .filter(it -> it.getPort() != 0)
                 .count();
-    }
-
-    private static long countOutliers(List<ServiceBalancer> balancers, boolean isSlow) {
-        Set<Target> outliers = new HashSet<>();
-        for (ServiceBalancer service : balancers) {
-            for (var it :
-                    service.balancer().snapshot(System.nanoTime()).statistics().entrySet()) {
-                if (it.getValue()
-                        .outlier()
-                        .filter(how -> how.isSlow() == isSlow)
-                        .isPresent()) {
-                    outliers.add(it.getKey());
-                }
-            }
-        }
-        return outliers.size();
     }
 
     private static long count(RunningNode running, MemberStatus status) {

@@ -13,7 +13,7 @@ import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Tries;
@@ -41,7 +41,7 @@ final class RoutingDecisions {
     final Catalog catalog;
     private final Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
     private final long nowNanos = System.nanoTime();
-    private final ApplicationRouting routing;
+    private final ServiceBalancers balancers;
     private final Router withoutFailover;
     private final Map<String, Tries> tries = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, Selection> selections = new HashMap<>();
@@ -92,10 +92,10 @@ final class RoutingDecisions {
         }
     }
 
-    RoutingDecisions(Catalog catalog, ApplicationRouting routing, MissingServiceTracker called) {
+    RoutingDecisions(Catalog catalog, ServiceBalancers balancers, MissingServiceTracker called) {
         this.catalog = catalog;
-        this.routing = routing;
-        withoutFailover = routing.router().withoutFailover();
+        this.balancers = balancers;
+        withoutFailover = balancers.router().withoutFailover();
         called.list(now).forEach(it -> tries.put(it.service(), it));
         catalog.services().forEach(this::include);
     }
@@ -104,7 +104,7 @@ final class RoutingDecisions {
     void include(String service) {
         Selection selection = selection(service);
         Optional<Snapshot> calls =
-                routing.balancer(service).map(it -> it.balancer().snapshot(nowNanos));
+                balancers.balancer(service).map(it -> it.balancer().snapshot(nowNanos));
         Set<Target> seen = new HashSet<>();
         BiConsumer<CatalogEntry, @Nullable InstanceState> add = (entry, reason) -> {
             Target target = Target.of(entry.instance());
@@ -131,7 +131,7 @@ final class RoutingDecisions {
                 service,
                 name -> isInOtherRegistry
                         ? withoutFailover.select(catalog, name)
-                        : routing.select(catalog, name, nowNanos));
+                        : balancers.select(catalog, name, nowNanos));
     }
 
     /** Returns empty if the catalog does not have the instance. */

@@ -4,7 +4,6 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Site;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.internal.actuator.SitesDescriptor.ImportDescriptor;
-import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -14,9 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
@@ -26,7 +23,6 @@ public final class SiteMeters {
     private final Tags tags;
     private final MeterRegistry registry;
     private final Map<String, List<Gauge>> bySite = new HashMap<>();
-    private final Map<String, List<Gauge>> byService = new HashMap<>();
 
     public SiteMeters(GossipNode node, Tags tags, MeterRegistry registry) {
         this.tags = tags;
@@ -34,30 +30,16 @@ public final class SiteMeters {
         this.registry = registry;
     }
 
-    /**
-     * Adds and removes gauges to match the sites and services in the current catalog.
-     *
-     * @param called the services that this application has called
-     */
-    public synchronized void update(Map<String, ServiceBalancer> called) {
-        Catalog catalog = node.catalog();
-        update(bySite, catalog.sites().stream().map(Site::name).collect(Collectors.toSet()), this::registerSite);
-        update(
-                byService,
-                called.keySet().stream()
-                        .filter(it -> !catalog.remote(it).isEmpty())
-                        .collect(Collectors.toSet()),
-                name -> registerService(name, Objects.requireNonNull(called.get(name))));
-    }
-
-    private void update(Map<String, List<Gauge>> gauges, Set<String> names, Function<String, List<Gauge>> register) {
-        gauges.forEach((name, list) -> {
+    /** Adds and removes gauges to match the sites in the current catalog. */
+    public synchronized void update() {
+        Set<String> names = node.catalog().sites().stream().map(Site::name).collect(Collectors.toSet());
+        bySite.forEach((name, gauges) -> {
             if (!names.contains(name)) {
-                list.forEach(registry::remove);
+                gauges.forEach(registry::remove);
             }
         });
-        gauges.keySet().retainAll(names);
-        names.forEach(name -> gauges.computeIfAbsent(name, register));
+        bySite.keySet().retainAll(names);
+        names.forEach(name -> bySite.computeIfAbsent(name, this::registerSite));
     }
 
     private List<Gauge> registerSite(String name) {
@@ -76,21 +58,6 @@ public final class SiteMeters {
                 .description("Instances that this site imports from another site")
                 .register(registry));
         return gauges;
-    }
-
-    private List<Gauge> registerService(String service, ServiceBalancer balancer) {
-        return List.of(gauge("gossip.failover.share", catalog -> share(balancer, catalog))
-                .tag("gossip.service", service)
-                .description("Part of this application's calls that go to other sites, from 0 to"
-                        + " 1, for each called service that can fail over")
-                .register(registry));
-    }
-
-    private static double share(ServiceBalancer balancer, Catalog catalog) {
-        return balancer.failover(catalog, System.nanoTime()).stream()
-                .flatMap(it -> it.shares().values().stream())
-                .mapToDouble(it -> it)
-                .sum();
     }
 
     private long countImports(Site site) {

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
 import io.gossipdiscovery.catalog.Selection;
+import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
@@ -21,6 +22,11 @@ public final class ServiceInstances {
     private static final int MAX_SERVICES = 4096;
 
     private final Map<String, Converted> cache = new ConcurrentHashMap<>();
+
+    /** Returns the host and port of an instance. */
+    public static Target targetOf(ServiceInstance instance) {
+        return new Target(Objects.requireNonNullElse(instance.getHost(), ""), instance.getPort());
+    }
 
     /** Returns whether an instance runs in another site. */
     public static boolean isRemote(ServiceInstance instance) {

@@ -13,7 +13,6 @@ import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.history.HistoryEntry;
 import io.gossipdiscovery.internal.report.history.HistoryEntry.Kind;
 import io.gossipdiscovery.spring.internal.discovery.HistoryMemberLookup;
-import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.time.Instant;
 import java.util.List;

@@ -4,7 +4,8 @@ import io.gossipdiscovery.internal.calls.balancer.Balancer;
 import io.gossipdiscovery.internal.calls.balancer.Call;
 import io.gossipdiscovery.internal.calls.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.calls.balancer.Outcome;
-import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
+import io.gossipdiscovery.spring.internal.discovery.ResponseStatus;
+import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import java.net.URI;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -14,19 +15,15 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.Response;
-import org.springframework.cloud.client.loadbalancer.ResponseData;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.client.ClientHttpResponse;
-import org.springframework.util.ClassUtils;
-import org.springframework.web.servlet.function.ServerResponse;
+import reactor.util.context.Context;
 
 /**
  * Tells the {@link Balancer} of one service when each call starts and how it ends. Runs on the
  * threads that make the calls, and never blocks them.
  */
 public final class CallReporter implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
-    private static final boolean HAS_WEB_MVC = ClassUtils.isPresent(
-            "org.springframework.web.servlet.function.ServerResponse", CallReporter.class.getClassLoader());
 
     private final ServiceBalancer service;
     private final Balancer<ServiceInstance> balancer;
@@ -57,6 +54,12 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         ServiceInstance instance = chosen == null ? null : chosen.getServer();
         if (instance == null) {
             return;
+        }
+        // An application's own load balancer does not know the header.
+        if (ServiceInstances.isRemote(instance)
+                && FailoverHeader.hasFailedOver(request, service.service(), Context.empty())) {
+            throw new IllegalStateException("No instances available for " + service.service()
+                    + " in this site, and the call has already failed over from another one");
         }
         if (service.isFallback(instance)) {
             service.fallbackCalls.increment();
@@ -102,12 +105,8 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
             // read, so that is where a read timeout occurs. Therefore, count this case as a
             // timeout.
             end(request, Outcome.TIMEOUT);
-        } else if (response instanceof ResponseData data && data.getHttpStatus() != null) {
-            end(request, Outcome.ofHttpStatus(data.getHttpStatus().value()));
-        } else if (HAS_WEB_MVC && response instanceof ServerResponse ofGateway) {
-            end(request, Outcome.ofHttpStatus(ofGateway.statusCode().value()));
         } else {
-            end(request, Outcome.SUCCESS);
+            end(request, Outcome.ofHttpStatus(ResponseStatus.of(response)));
         }
     }
 
@@ -129,7 +128,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         if (outcome == Outcome.SUCCESS) {
             fallbackCheck.succeeded(service);
         } else if (outcome == Outcome.TIMEOUT || outcome == Outcome.CANCELLED) {
-            node.timedOut(ServiceBalancer.targetOf(call.instance()), now);
+            node.timedOut(ServiceInstances.targetOf(call.instance()), now);
         }
         node.update();
     }

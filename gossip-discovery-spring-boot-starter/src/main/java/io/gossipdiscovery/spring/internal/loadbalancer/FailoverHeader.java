@@ -18,6 +18,7 @@ import org.springframework.http.HttpRequest;
 import org.springframework.http.client.support.HttpRequestWrapper;
 import org.springframework.web.reactive.function.client.ClientRequest;
 import org.springframework.web.servlet.function.ServerRequest;
+import reactor.util.context.ContextView;
 
 /**
  * The header {@code Gossip-Failover}, which prevents calls from looping between sites. A call to another site carries
@@ -30,11 +31,12 @@ public final class FailoverHeader {
 
     private FailoverHeader() {}
 
-    /** Returns whether a gateway forwards a call that has already failed over from another site. */
-    static boolean isIn(Request<?> request, String service) {
+    /** Returns whether a call continues one that has already failed over from another site. */
+    static boolean hasFailedOver(Request<?> request, String service, ContextView context) {
         RequestData data = GatewayAttempts.dataOf(request);
         HttpHeaders headers = data == null ? null : data.getHeaders();
-        return headers != null && service.equalsIgnoreCase(headers.getFirst(NAME));
+        return headers != null && service.equalsIgnoreCase(headers.getFirst(NAME))
+                || IncomingRequest.isFailoverOf(service, context);
     }
 
     /** Returns the headers that a gateway sends, given the attributes of its request. */

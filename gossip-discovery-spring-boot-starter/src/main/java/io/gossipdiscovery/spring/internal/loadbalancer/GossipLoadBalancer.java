@@ -3,188 +3,134 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import io.gossipdiscovery.internal.calls.balancer.Balancer;
 import io.gossipdiscovery.internal.calls.balancer.CandidateSubset;
 import io.gossipdiscovery.internal.catalog.Target;
-import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
-import io.gossipdiscovery.spring.internal.loadbalancer.InstanceLookup.Scope;
-import java.util.ArrayList;
+import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
+import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
+import io.gossipdiscovery.spring.node.GossipNode;
 import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.DefaultResponse;
+import org.springframework.cloud.client.loadbalancer.EmptyResponse;
 import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
-import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
-import org.springframework.cloud.loadbalancer.core.DiscoveryClientServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.NoopServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.RetryAwareServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.SelectedInstanceCallback;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ZonePreferenceServiceInstanceListSupplier;
-import reactor.core.publisher.Flux;
+import org.springframework.util.function.SingletonSupplier;
 import reactor.core.publisher.Mono;
-import reactor.util.context.ContextView;
 
 /**
- * Chooses the instance for each call, and passes it to Spring's round-robin balancer as a list of
- * one. The application's {@link ServiceInstanceListSupplier} chain runs first, so hints, API
- * versions, sticky sessions and weights work as usual. The {@link Balancer} then chooses among the
- * remaining instances. Thread-safe.
+ * Chooses the instance for each call. The application's {@link ServiceInstanceListSupplier} chain runs once, and the
+ * {@link Balancer} picks from its result. The default chain and the zone preference need not run at all, so the
+ * {@code Balancer} can then pick from the instances of all priorities. Thread-safe.
  */
-final class GossipLoadBalancer extends DelegatingServiceInstanceListSupplier {
+final class GossipLoadBalancer implements ReactorServiceInstanceLoadBalancer {
+
+    private static final Logger log = BackgroundLog.getLogger(GossipLoadBalancer.class);
+
+    private final GossipNode node;
     private final ServiceBalancer service;
-    private final InstanceLookup lookup;
     private final CallReporter reporter;
-
-    /**
-     * The application's chain of instance suppliers, which applies rules such as hints and sticky
-     * sessions. Spring's outer suppliers for retries and zone preference are stripped off, because
-     * the {@link Balancer} does their work, and so is a cache with only discovery behind it.
-     */
-    private final ServiceInstanceListSupplier rules;
-
-    /**
-     * A fast path that refreshes the list of instances without calling the application's instance
-     * suppliers ({@link #rules}). It is null unless a lookup has shown that those suppliers neither
-     * filter instances nor use another registry.
-     */
-    private volatile @Nullable Mono<Void> updateWithoutRules;
-
-    /**
-     * The input for one load balancing decision: the request, the instances already tried, and
-     * whether the call must stay in this site.
-     */
-    private record Attempt(Request<?> request, List<Target> tried, boolean staysInSite) {
-        Scope scope(CandidateSubset offer) {
-            return new Scope(offer, staysInSite);
-        }
-    }
+    private final SingletonSupplier<ServiceInstanceListSupplier> chain;
 
     GossipLoadBalancer(
-            ServiceInstanceListSupplier supplier,
+            GossipNode node,
             ServiceBalancer service,
-            InstanceLookup lookup,
             CallReporter reporter,
+            ObjectProvider<ServiceInstanceListSupplier> suppliers,
             LoadBalancerZoneConfig zone) {
-        super(supplier);
+        this.node = node;
         this.service = service;
-        this.lookup = lookup;
         this.reporter = reporter;
-        ServiceInstanceListSupplier inner = supplier;
-        boolean isCached = false;
-        // Bypass Spring's retry, caching and zone suppliers, because the Balancer does their work.
-        // Compare exact classes, because a subclass may filter instances in its own way and must
-        // still be called.
-        while (inner.getClass() == RetryAwareServiceInstanceListSupplier.class
-                || inner.getClass() == CachingServiceInstanceListSupplier.class
-                || inner.getClass() == ZonePreferenceServiceInstanceListSupplier.class) {
-            if (inner instanceof ZonePreferenceServiceInstanceListSupplier) {
-                service.preferZone(zone.getZone());
-            }
-            isCached |= inner instanceof CachingServiceInstanceListSupplier;
-            inner = ((DelegatingServiceInstanceListSupplier) inner).getDelegate();
-        }
-        // The application's own suppliers may be expensive, so they keep a cache.
-        this.rules = isCached
-                        && !lookup.cacheTime.isZero()
-                        && inner.getClass() != DiscoveryClientServiceInstanceListSupplier.class
-                ? new CachingServiceInstanceListSupplier(inner, lookup.cache)
-                : inner;
+        chain = SingletonSupplier.of(() -> adopt(suppliers.getIfAvailable(NoopServiceInstanceListSupplier::new), zone));
     }
 
-    @Override
-    public Flux<List<ServiceInstance>> get() {
-        return delegate.get();
+    /**
+     * Returns the chain without Spring's suppliers for retries and zones, whose work the {@link Balancer} takes over.
+     * Compares exact classes, because a subclass may have rules of its own.
+     */
+    private ServiceInstanceListSupplier adopt(ServiceInstanceListSupplier whole, LoadBalancerZoneConfig zone) {
+        ServiceInstanceListSupplier rest = whole;
+        while (rest.getClass() == RetryAwareServiceInstanceListSupplier.class
+                || rest.getClass() == ZonePreferenceServiceInstanceListSupplier.class && startsWithOurSupplier(rest)) {
+            if (rest instanceof ZonePreferenceServiceInstanceListSupplier) {
+                service.preferZone(zone.getZone());
+            }
+            rest = ((DelegatingServiceInstanceListSupplier) rest).getDelegate();
+        }
+        if (service.fallback() != null && !startsWithOurSupplier(rest)) {
+            log.warn(
+                    "Calls to {} do not use {}, because the fallback would bypass the rules of the application's instance supplier or discovery client",
+                    service.service(),
+                    FallbackTemplate.PROPERTY);
+        }
+        return rest;
+    }
+
+    private static boolean startsWithOurSupplier(ServiceInstanceListSupplier chain) {
+        return chain instanceof DelegatingServiceInstanceListSupplier outer
+                ? startsWithOurSupplier(outer.getDelegate())
+                : chain instanceof GossipInstanceSupplier;
     }
 
     @Override
     @SuppressWarnings("rawtypes")
-    public Flux<List<ServiceInstance>> get(Request request) {
+    public Mono<Response<ServiceInstance>> choose(Request request) {
+        Mono<List<ServiceInstance>> allowed = allowedFor(request);
         return Mono.deferContextual(context -> {
-                    WebClientCancellation.reportTo(reporter, request, context);
-                    return choose(attempt(request, context));
-                })
-                .flux();
-    }
-
-    private Attempt attempt(Request<?> request, ContextView context) {
-        List<Target> tried = new ArrayList<>(GatewayAttempts.tried(request));
-        if (request.getContext() instanceof RetryableRequestContext retry
-                && retry.getPreviousServiceInstance() != null) {
-            tried.add(ServiceBalancer.targetOf(retry.getPreviousServiceInstance()));
-        }
-        boolean staysInSite = lookup.hasOtherSites()
-                && (FailoverHeader.isIn(request, service.service())
-                        || IncomingRequest.isFailoverOf(service.service(), context));
-        return new Attempt(request, tried, staysInSite);
-    }
-
-    private Mono<List<ServiceInstance>> choose(Attempt attempt) {
-        return pick(attempt).map(instance -> {
-            reporter.follow();
-            if (instance.isPresent() && !attempt.tried.isEmpty()) {
-                service.retries.increment();
-            }
-            return instance.map(List::of).orElse(List.of());
+            WebClientCancellation.reportTo(reporter, request, context);
+            boolean staysInSite = !node.catalog().remote(service.service()).isEmpty()
+                    && FailoverHeader.hasFailedOver(request, service.service(), context);
+            return allowed.map(it -> pick(staysInSite ? local(it) : it, triedFor(request)));
         });
     }
 
-    private Mono<Optional<ServiceInstance>> pick(Attempt attempt) {
-        Mono<Void> update = updateWithoutRules;
-        return update == null
-                ? applyRules(attempt, CandidateSubset.PREFERRED).flatMap(left -> pickOrWiden(attempt, left))
-                : update.then(Mono.fromSupplier(() -> pickOfAll(attempt)));
-    }
-
-    private Optional<ServiceInstance> pickOfAll(Attempt attempt) {
-        return pick(attempt, lookup.offer(attempt.scope(CandidateSubset.ALL)));
-    }
-
-    private Optional<ServiceInstance> pick(Attempt attempt, List<ServiceInstance> left) {
-        return service.balancer().pick(left, attempt.tried, System.nanoTime());
-    }
-
-    /**
-     * Picks among the preferred instances that have passed the application's supplier chain. If
-     * none of them is healthy, the chain gets all instances that accept connections, and if none
-     * pass at all, it gets every instance.
-     */
-    private Mono<Optional<ServiceInstance>> pickOrWiden(Attempt attempt, List<ServiceInstance> preferred) {
-        var picked = service.balancer().pickIfHealthy(preferred, attempt.tried, System.nanoTime());
-        if (picked.isPresent()) {
-            return Mono.just(picked);
+    private Mono<List<ServiceInstance>> allowedFor(Request<?> request) {
+        ServiceInstanceListSupplier supplier = chain.obtain();
+        if (supplier instanceof GossipInstanceSupplier ours) {
+            return ours.list(CandidateSubset.ALL);
         }
-        return ifWider(attempt, CandidateSubset.CONNECTABLE, CandidateSubset.PREFERRED)
-                .filter(left -> !left.isEmpty())
-                .switchIfEmpty(
-                        preferred.isEmpty()
-                                ? ifWider(attempt, CandidateSubset.ALL, CandidateSubset.CONNECTABLE)
-                                : Mono.empty())
-                .defaultIfEmpty(preferred)
-                .map(left -> pick(attempt, left));
+        return supplier.get(request).next().map(allowed -> {
+            // A chain that asks DiscoveryClient does not tell the balancer about restarts and priorities.
+            service.followGossip(node.catalog());
+            return service.balancer().intern(allowed);
+        });
     }
 
-    /**
-     * Runs the chain of {@code ServiceInstanceListSupplier}s again on a larger set of instances.
-     * Completes empty if the new set is no larger, because suppliers may be stateful and must not
-     * run twice on the same list.
-     *
-     * @param offer selects the instances for this run
-     * @param previous selected the instances for the previous run
-     */
-    private Mono<List<ServiceInstance>> ifWider(Attempt attempt, CandidateSubset offer, CandidateSubset previous) {
-        return lookup.offer(attempt.scope(offer)).size()
-                        > lookup.offer(attempt.scope(previous)).size()
-                ? applyRules(attempt, offer)
-                : Mono.empty();
+    private static List<ServiceInstance> local(List<ServiceInstance> instances) {
+        return instances.stream().filter(it -> !ServiceInstances.isRemote(it)).toList();
     }
 
-    private Mono<List<ServiceInstance>> applyRules(Attempt attempt, CandidateSubset offer) {
-        return lookup.run(() -> rules.get(attempt.request), attempt.scope(offer))
-                .doOnNext(result -> {
-                    if (lookup.hasStandardClient
-                            && rules.getClass() == DiscoveryClientServiceInstanceListSupplier.class) {
-                        updateWithoutRules = result.directUpdate();
-                    }
-                })
-                .map(result -> service.balancer().intern(result.instances()));
+    /** Returns where the earlier attempts of Spring's retry or of a gateway have gone. */
+    private static List<Target> triedFor(Request<?> request) {
+        return request.getContext() instanceof RetryableRequestContext retry
+                        && retry.getPreviousServiceInstance() != null
+                ? List.of(ServiceInstances.targetOf(retry.getPreviousServiceInstance()))
+                : GatewayAttempts.tried(request);
+    }
+
+    private Response<ServiceInstance> pick(List<ServiceInstance> allowed, List<Target> tried) {
+        ServiceInstance chosen =
+                service.balancer().pick(allowed, tried, System.nanoTime()).orElse(null);
+        reporter.follow();
+        if (chosen == null) {
+            log.warn("No servers available for service: {}", service.service());
+            return new EmptyResponse();
+        }
+        if (!tried.isEmpty()) {
+            service.retries.increment();
+        }
+        if (chain.obtain() instanceof SelectedInstanceCallback callback) {
+            callback.selectedServiceInstance(chosen);
+        }
+        return new DefaultResponse(chosen);
     }
 }

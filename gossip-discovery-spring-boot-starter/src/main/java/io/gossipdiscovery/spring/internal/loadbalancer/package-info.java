@@ -1,9 +1,10 @@
 /**
  * Connects Spring Cloud LoadBalancer to the core's {@link
  * io.gossipdiscovery.internal.calls.balancer.Balancer}, which chooses the instance for each call.
+ * Nothing here runs unless {@code gossip.discovery.load-balancer.enabled} is true.
  *
  * <ul>
- *   <li>{@code InstanceLookup} provides the instances to the application's supplier chain. {@code
+ *   <li>{@code GossipInstanceSupplier} provides the instances to the application's supplier chain. {@code
  *       GossipLoadBalancer} runs that chain, and lets the {@code Balancer} choose among the
  *       results.
  *   <li>{@code CallReporter} records the start and the outcome of each call. It confirms connection

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.spring.internal.monitoring;
 
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Found;
 import java.time.Instant;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
@@ -16,11 +16,13 @@ import org.springframework.cloud.client.loadbalancer.Response;
  * call to one service.
  */
 public final class CallRecorder implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
-    private final ServiceBalancer balancer;
+    private final String service;
+    private final Predicate<@Nullable ServiceInstance> isFallback;
     private final MissingServiceTracker called;
 
-    public CallRecorder(ServiceBalancer balancer, MissingServiceTracker called) {
-        this.balancer = balancer;
+    public CallRecorder(String service, Predicate<@Nullable ServiceInstance> isFallback, MissingServiceTracker called) {
+        this.service = service;
+        this.isFallback = isFallback;
         this.called = called;
     }
 
@@ -30,22 +32,22 @@ public final class CallRecorder implements LoadBalancerLifecycle<Object, Object,
     @Override
     public void onStartRequest(Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
         ServiceInstance instance = chosen == null ? null : chosen.getServer();
-        if (instance != null && !balancer.isFallback(instance)) {
+        if (instance != null && !isFallback.test(instance)) {
             boolean isOurs = instance instanceof GossipServiceInstance;
-            called.add(balancer.service(), isOurs ? Found.BY_GOSSIP : Found.IN_OTHER_REGISTRY, Instant.now());
+            called.add(service, isOurs ? Found.BY_GOSSIP : Found.IN_OTHER_REGISTRY, Instant.now());
         }
     }
 
     @Override
     public void onComplete(CompletionContext<Object, ServiceInstance, Object> outcome) {
         Response<ServiceInstance> chosen = outcome.getLoadBalancerResponse();
-        if (chosen != null && balancer.isFallback(chosen.getServer())) {
+        if (chosen != null && isFallback.test(chosen.getServer())) {
             // A misspelled name has a fallback too, so only a response counts.
             Found found = outcome.getThrowable() == null ? Found.AT_FALLBACK : Found.NOWHERE;
-            called.add(balancer.service(), found, Instant.now());
+            called.add(service, found, Instant.now());
         } else if (outcome.status() == CompletionContext.Status.DISCARD
                 && (chosen == null || chosen.getServer() == null)) {
-            called.add(balancer.service(), Found.NOWHERE, Instant.now());
+            called.add(service, Found.NOWHERE, Instant.now());
         }
     }
 }

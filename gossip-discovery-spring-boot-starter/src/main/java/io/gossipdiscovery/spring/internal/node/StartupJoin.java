@@ -54,6 +54,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
     private final List<String> readySeeds;
     private final boolean hasFallback;
     private volatile @Nullable String reasonToWait;
+    private volatile boolean isWaiting;
     private volatile boolean isOver;
 
     public StartupJoin(NodeLifecycle node, JoinProperties settings, List<String> readySeeds, boolean hasFallback) {
@@ -77,9 +78,16 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
      */
     @Override
     public void run(ApplicationArguments arguments) {
+        isWaiting = true;
         node.runningNode().ifPresent(this::awaitPeers);
         node.runningNode().ifPresent(this::awaitGate);
+        isWaiting = false;
         isOver = true;
+    }
+
+    /** Returns whether the start of the application is waiting for other nodes now. */
+    public boolean isWaiting() {
+        return isWaiting;
     }
 
     /** Returns whether the startup wait for other nodes has finished. */

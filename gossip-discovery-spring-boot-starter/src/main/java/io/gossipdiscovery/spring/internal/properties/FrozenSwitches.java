@@ -44,9 +44,12 @@ public final class FrozenSwitches implements BeanFactoryPostProcessor {
         List<String> facts = new ArrayList<>();
         SWITCHES.forEach(
                 it -> facts.add(it + " is " + binder.bind(it, Boolean.class).orElse(true)));
+        boolean isEnabled = facts.contains(PREFIX + ".enabled is true");
+        if (isEnabled) {
+            facts.add(LoadBalancerSwitch.PROPERTY + " is " + LoadBalancerSwitch.isOn(environment));
+        }
         // The following properties matter only if they are set now, because surplus beans do no
         // harm. With gossip, the seeds add a bean, and without it, the fallback does.
-        boolean isEnabled = facts.contains(PREFIX + ".enabled is true");
         String needed = isEnabled ? PREFIX + ".join.ready-seeds" : FallbackTemplate.PROPERTY;
         if (!binder.bind(needed, Bindable.listOf(String.class))
                 .orElseGet(List::of)

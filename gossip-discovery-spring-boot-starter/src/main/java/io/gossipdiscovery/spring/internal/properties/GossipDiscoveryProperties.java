@@ -219,8 +219,11 @@ public record GossipDiscoveryProperties(
             @DefaultValue("3s") Duration grace) {}
 
     /**
-     * Which instances Spring Cloud LoadBalancer may choose.
+     * The starter's optional load balancer.
      *
+     * @param enabled Whether the starter's load balancer replaces Spring's round robin. It adds outlier detection,
+     *     ejection, the fallback, failover between sites, and the counts of calls. The other load-balancer properties
+     *     need it.
      * @param ejectionTime Longest time for which the load balancer ignores an instance to which it
      *     cannot connect. The instance returns earlier as soon as a check connects. 0 turns this
      *     off.
@@ -232,6 +235,7 @@ public record GossipDiscoveryProperties(
      *     no path. By default, such calls fail.
      */
     public record LoadBalancer(
+            @DefaultValue("false") boolean enabled,
             @DefaultValue("5m") Duration ejectionTime,
             @DefaultValue("adaptive") Choice choice,
             @Nullable String fallback) {}

@@ -28,6 +28,7 @@ import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.Ordered;
 import org.springframework.util.StringUtils;
@@ -137,10 +138,6 @@ public final class GossipAutoServiceRegistration
             return; // Ignore events that have propagated from a child context.
         }
         boolean isReady = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
-        if (!isReady && isContextClosing()) {
-            stop();
-            return;
-        }
         if (!isReady) {
             refuseTraffic();
         } else if (setReadiness(InstanceStatus.UP) == InstanceStatus.STARTING) {
@@ -164,24 +161,15 @@ public final class GossipAutoServiceRegistration
         }
     }
 
-    /** Stops all calls, unless the readiness has changed again since the grace period began. */
+    /**
+     * Stops all calls, unless the readiness has changed again since the grace period began. Spring Boot also refuses
+     * traffic at the start of a shutdown, but the web server still answers then, so the instance remains a last resort.
+     */
     private synchronized void endGracePeriod(ScheduledExecutorService timer) {
         if (!timer.isShutdown()) {
-            setReadiness(InstanceStatus.DOWN);
+            boolean isClosing = context instanceof ConfigurableApplicationContext it && it.isClosed();
+            setReadiness(isClosing ? InstanceStatus.DRAINING : InstanceStatus.DOWN);
         }
-    }
-
-    /**
-     * Returns whether the current thread is closing an application context. Spring Boot then
-     * publishes REFUSING_TRAFFIC, although the web server still answers. Only the stack
-     * distinguishes this from an event that the application publishes, because the context is not
-     * marked as closed yet. {@code ContextClosedEvent} comes too late, because a listener of the
-     * earlier event may wait for longer than the grace period.
-     */
-    private static boolean isContextClosing() {
-        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("doClose")
-                        && ApplicationContext.class.isAssignableFrom(frame.getDeclaringClass())));
     }
 
     /** Runs first, so peers learn that this instance is ready before its readiness probe passes. */
@@ -213,13 +201,12 @@ public final class GossipAutoServiceRegistration
 
     /**
      * Returns what keeps the registered instances from being UP, for the log.
-     *
-     * @param startup the reason to give if the application has not finished starting
      */
-    synchronized List<String> reasonsForNoCalls(String startup) {
+    synchronized List<String> reasonsForNoCalls() {
         List<String> reasons = new ArrayList<>();
         if (readiness == InstanceStatus.STARTING) {
-            reasons.add(startup);
+            reasons.add(
+                    "it has not published ReadinessState.ACCEPTING_TRAFFIC. SpringApplication does so after all runners and listeners have returned, so move work that never ends to a thread of its own.");
         } else if (readiness != InstanceStatus.UP) {
             reasons.add("it has published ReadinessState.REFUSING_TRAFFIC.");
         }

@@ -7,7 +7,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.SpringApplication;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.context.ApplicationListener;
 
@@ -23,10 +22,12 @@ public final class UnlistedWarning implements ApplicationListener<InstanceRegist
     private static final Logger log = LoggerFactory.getLogger(UnlistedWarning.class);
 
     private final GossipAutoServiceRegistration registration;
+    private final StartupJoin join;
     private final Duration limit;
     private final ScheduledExecutorService timer = DaemonThreads.named("gossip-status-timer");
 
-    public UnlistedWarning(GossipAutoServiceRegistration registration, Duration limit) {
+    public UnlistedWarning(GossipAutoServiceRegistration registration, StartupJoin join, Duration limit) {
+        this.join = join;
         this.registration = registration;
         this.limit = limit;
     }
@@ -34,14 +35,8 @@ public final class UnlistedWarning implements ApplicationListener<InstanceRegist
     @Override
     public void onApplicationEvent(InstanceRegisteredEvent<?> event) {
         if (event.getSource() == registration) {
-            warnLater(Thread.currentThread());
+            warnLater();
         }
-    }
-
-    /** The listener must run on the thread that starts the application, to inspect it later. */
-    @Override
-    public boolean supportsAsyncExecution() {
-        return false;
     }
 
     @Override
@@ -49,34 +44,18 @@ public final class UnlistedWarning implements ApplicationListener<InstanceRegist
         timer.shutdownNow();
     }
 
-    private void warnLater(Thread main) {
-        timer.schedule(() -> warn(main), limit.toNanos(), TimeUnit.NANOSECONDS);
+    private void warnLater() {
+        timer.schedule(this::warn, limit.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    private void warn(Thread main) {
-        String startup = describeStartup(main.getStackTrace());
-        if (startup.startsWith(StartupJoin.class.getName())) {
+    private void warn() {
+        if (join.isWaiting()) {
             // StartupJoin logs why it waits, so check again later instead of warning.
-            warnLater(main);
+            warnLater();
             return;
         }
-        for (String reason : registration.reasonsForNoCalls(startup)) {
+        for (String reason : registration.reasonsForNoCalls()) {
             log.warn("This application is registered but gets no calls yet, because {}", reason);
         }
-    }
-
-    /** Names the first method outside Spring that {@code SpringApplication} is waiting for. */
-    private static String describeStartup(StackTraceElement[] frames) {
-        String method = "a runner or listener";
-        for (StackTraceElement frame : frames) {
-            String type = frame.getClassName();
-            if (type.equals(SpringApplication.class.getName())) {
-                return method + " is still running. Move work that never ends to a thread of its own.";
-            }
-            if (!type.matches("(org\\.springframework|java|jdk)\\..*|.*\\$\\$.*")) {
-                method = type + "." + frame.getMethodName();
-            }
-        }
-        return "it has not published ReadinessState.ACCEPTING_TRAFFIC, as SpringApplication does.";
     }
 }

@@ -49,7 +49,7 @@ import org.springframework.web.client.RestClient;
 class ActuatorTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private static final Applications APPLICATIONS = new Applications();
+    private static final Applications APPLICATIONS = new Applications(Applications.LOAD_BALANCER);
 
     private static ConfigurableApplicationContext shop;
     private static ConfigurableApplicationContext stock;

@@ -36,7 +36,7 @@ class CallGraphEndpointTest {
     /** The database of stock, which hangs until this completes. */
     private static volatile CompletableFuture<Void> database = CompletableFuture.completedFuture(null);
 
-    private final Applications applications = new Applications();
+    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
     private final ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor();
 
     @AfterEach

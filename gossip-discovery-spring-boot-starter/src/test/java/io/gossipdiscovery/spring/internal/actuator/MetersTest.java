@@ -9,7 +9,7 @@ import io.gossipdiscovery.internal.calls.balancer.Balancer;
 import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.spring.Applications;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -18,6 +18,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.client.RestClient;
@@ -28,7 +30,7 @@ class MetersTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String EXPOSED = "management.endpoints.web.exposure.include=metrics,prometheus";
 
-    private final Applications applications = new Applications();
+    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
 
     @AfterEach
     void close() {
@@ -65,9 +67,11 @@ class MetersTest {
         assertThat(get(context, "prometheus")).doesNotContain("gossip_");
     }
 
-    @Test
-    void callersShowThatAServiceHasNoInstance() {
-        ConfigurableApplicationContext shop = applications.start("shop", EXPOSED);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void callersShowThatAServiceHasNoInstance(boolean hasLoadBalancer) {
+        ConfigurableApplicationContext shop =
+                applications.start("shop", EXPOSED, "gossip.discovery.load-balancer.enabled=" + hasLoadBalancer);
         ConfigurableApplicationContext stock = applications.start("stock");
         LoadBalancerClient loadBalancer = shop.getBean(LoadBalancerClient.class);
         await().atMost(LIMIT).until(() -> loadBalancer.choose("stock") != null);
@@ -101,7 +105,7 @@ class MetersTest {
 
         for (String spelling : List.of("SHOP", "shop", "sHoP")) {
             shop.getBean(LoadBalancerClient.class).choose(spelling);
-            shop.getBean(ApplicationRouting.class)
+            shop.getBean(ServiceBalancers.class)
                     .balancer(spelling)
                     .orElseThrow()
                     .retries

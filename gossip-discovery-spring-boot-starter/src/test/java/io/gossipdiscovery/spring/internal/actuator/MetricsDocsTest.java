@@ -48,7 +48,7 @@ class MetricsDocsTest {
     private static final Pattern SELECTOR = Pattern.compile("\\b(gossip_\\w+)\\{([^}]*)}");
     private static final Pattern LABEL = Pattern.compile("(\\w+)(?:=|=~|!=|!~)\"([^\"]*)\"");
 
-    private static final Applications APPLICATIONS = new Applications();
+    private static final Applications APPLICATIONS = new Applications(Applications.LOAD_BALANCER);
     private static List<String> scraped;
 
     @BeforeAll

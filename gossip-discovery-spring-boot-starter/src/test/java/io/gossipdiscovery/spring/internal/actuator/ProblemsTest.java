@@ -32,7 +32,7 @@ class ProblemsTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
-    private final Applications applications = new Applications();
+    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
     private final ConfigurableApplicationContext shop = applications.start(
             "shop",
             "management.endpoints.web.exposure.include=gossip,health,prometheus",

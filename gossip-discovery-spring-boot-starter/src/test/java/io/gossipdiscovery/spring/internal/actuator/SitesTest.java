@@ -45,7 +45,7 @@ import reactor.netty.http.server.HttpServer;
 class SitesTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private final Applications applications = new Applications();
+    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
     private final ConfigurableApplicationContext shop = applications.start(
             "shop",
             "management.endpoints.web.exposure.include=gossip,health,prometheus",

@@ -36,7 +36,7 @@ class ApiVersionTest {
     private static final String KEY = BlockingApiVersionServiceInstanceListSupplier.API_VERSION;
     private static final String HEADER = "X-API-Version";
 
-    private final Applications applications = new Applications();
+    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
 
     @AfterEach
     void close() {

@@ -15,7 +15,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.loadbalancer.Clients.QueryResponses;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.EOFException;
@@ -52,6 +51,7 @@ import org.springframework.cloud.client.loadbalancer.DefaultRequestContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerRequest;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerRequestAdapter;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -65,7 +65,7 @@ class FailedCallsTest {
     /** Longer than any test, so that time does not end an ejection. */
     private static final String LONG = "gossip.discovery.load-balancer.ejection-time=1m";
 
-    private static final Applications APPLICATIONS = new Applications();
+    private static final Applications APPLICATIONS = new Applications(Applications.LOAD_BALANCER);
     private static final AtomicInteger SERVICES = new AtomicInteger();
 
     private static final String NO_RETRY = "spring.cloud.loadbalancer.retry.enabled=false";
@@ -378,7 +378,7 @@ class FailedCallsTest {
     }
 
     private boolean isEjected(ConfigurableApplicationContext context, Instance instance) {
-        return context.getBean(ApplicationRouting.class)
+        return context.getBean(ServiceBalancers.class)
                 .balancer(service)
                 .map(it -> it.balancer().snapshot(System.nanoTime()).ejections())
                 .filter(it -> it.containsKey(Target.of(instance)))
@@ -388,8 +388,9 @@ class FailedCallsTest {
     /** Returns what the suppliers of the load balancer get. */
     private List<ServiceInstance> callable(ConfigurableApplicationContext context) {
         return context.getBean(LoadBalancerClientFactory.class)
-                .getInstance(service, DiscoveryClient.class)
-                .getInstances(service);
+                .getInstance(service, ServiceInstanceListSupplier.class)
+                .get()
+                .blockFirst(LIMIT);
     }
 
     /** Calls until both instances have answered, so that connections are open. */

@@ -16,8 +16,6 @@ import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.discovery.ServiceBalancer;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -62,7 +60,7 @@ import org.springframework.web.client.RestClient;
 @Tag("boot3")
 class FallbackCallsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final Applications APPLICATIONS = new Applications();
+    private static final Applications APPLICATIONS = new Applications(Applications.LOAD_BALANCER);
     private static final AtomicInteger SERVICES = new AtomicInteger();
 
     // The nodes of these servers are in no cluster with the callers.
@@ -400,7 +398,7 @@ class FallbackCallsTest {
     }
 
     private ServiceBalancer balancer(ConfigurableApplicationContext in) {
-        return in.getBean(ApplicationRouting.class).balancer(service).orElseThrow();
+        return in.getBean(ServiceBalancers.class).balancer(service).orElseThrow();
     }
 
     private static GossipDiscovery node(ConfigurableApplicationContext in) {

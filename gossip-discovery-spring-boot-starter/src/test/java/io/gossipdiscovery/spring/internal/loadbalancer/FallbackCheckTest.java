@@ -33,7 +33,7 @@ import org.springframework.context.annotation.Configuration;
 class FallbackCheckTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    private final Applications applications = new Applications();
+    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
     private final Provider pod = new Provider("any", "pod", "other", "");
 
     @AfterEach

@@ -45,7 +45,7 @@ class LoadBalancerModesTest {
     /** Less than the 35 s for which Spring's cache would keep instances. */
     private static final Duration SOON = Duration.ofSeconds(15);
 
-    private final Applications applications = new Applications();
+    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
     private final List<Provider> providers = new ArrayList<>();
     private ConfigurableApplicationContext context;
 
@@ -80,7 +80,6 @@ class LoadBalancerModesTest {
         await().atMost(SOON).until(() -> chosen(pinned).contains(pinned));
 
         refuse(pinned);
-
         assertThat(chosen(pinned)).isNotEmpty().doesNotContain(pinned, "none");
         Provider other = providers.stream()
                 .filter(provider -> !provider.instance.id().equals(pinned))

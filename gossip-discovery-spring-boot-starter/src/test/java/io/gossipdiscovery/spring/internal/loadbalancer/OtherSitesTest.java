@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.catalog.InstanceState;
@@ -11,7 +12,6 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.discovery.SingleNode;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +37,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class OtherSitesTest {
-    private final Applications applications = new Applications();
+    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
     private final List<Provider> providers = new ArrayList<>();
     private ConfigurableApplicationContext context;
     private NodeLifecycle node;
@@ -73,6 +73,7 @@ class OtherSitesTest {
                 .containsExactly("near", "near", "far");
 
         near.stopServing(); // the catalog still has it
+        catchThrowable(() -> client.apply(url + "/")); // ejects it, and fails unless Spring retries
         assertThat(client.apply(url + "/")).isEqualTo("far");
         near.kill();
         until(() -> client.apply(url + "/").equals("far")
@@ -104,7 +105,7 @@ class OtherSitesTest {
         Function<String, String> client = Caller.REST_CLIENT.in(context);
         importAs("cart", far.instance);
         importAs("cart", far.instance.withId("gone").withPort(1));
-        ApplicationRouting routing = context.getBean(ApplicationRouting.class);
+        ServiceBalancers routing = context.getBean(ServiceBalancers.class);
 
         until(() -> client.apply("http://cart/").equals("far")
                 && routing.select(node.catalog(), "cart", System.nanoTime())

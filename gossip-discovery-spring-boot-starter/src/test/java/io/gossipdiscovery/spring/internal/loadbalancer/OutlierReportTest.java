@@ -16,7 +16,6 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.Settings;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +49,7 @@ class OutlierReportTest {
     private static final int CALLS_PER_SECOND = 10;
     private static final int BAD = 3;
 
-    private final Applications applications = new Applications();
+    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
     private ConfigurableApplicationContext shop;
     private NodeLifecycle node;
     private Balancer<ServiceInstance> balancer;
@@ -80,7 +79,7 @@ class OutlierReportTest {
         List.of(1, 2, BAD).forEach(port -> provider.register(instance(port)));
         awaitCallable(3);
         choose();
-        balancer = shop.getBean(ApplicationRouting.class)
+        balancer = shop.getBean(ServiceBalancers.class)
                 .balancer(service)
                 .orElseThrow()
                 .balancer();

@@ -16,7 +16,7 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancerRequest;
 import org.springframework.context.ConfigurableApplicationContext;
 
 class ReadTimeoutTest {
-    private final Applications applications = new Applications();
+    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
 
     @AfterEach
     void close() {

@@ -30,7 +30,7 @@ import org.springframework.util.ClassUtils;
 @Tag("boot3")
 class SwitchedOffTest {
 
-    private final Applications applications = new Applications();
+    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
     private final Provider platform = new Provider("any", "platform", "other", "");
 
     @AfterEach

@@ -43,7 +43,7 @@ class WhoGetsCallsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final int CALLS = 20;
     private static final String NO_RETRY = "spring.cloud.loadbalancer.retry.enabled=false";
-    private static final Applications APPLICATIONS = new Applications();
+    private static final Applications APPLICATIONS = new Applications(Applications.LOAD_BALANCER);
     private static final AtomicInteger SERVICES = new AtomicInteger();
 
     /** Ejects for longer than any test, and makes no retry. */

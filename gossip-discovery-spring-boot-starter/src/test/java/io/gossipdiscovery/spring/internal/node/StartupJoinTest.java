@@ -130,7 +130,10 @@ class StartupJoinTest {
 
     @Test
     void readyApplicationsInWhichGossipIsSwitchedOffAreNotAwaited() {
-        assertThat(run("join.ready-seeds=127.0.0.1:1", "load-balancer.fallback=http://{service}"))
+        assertThat(run(
+                        "join.ready-seeds=127.0.0.1:1",
+                        "load-balancer.enabled=true",
+                        "load-balancer.fallback=http://{service}"))
                 .succeedsWithin(LIMIT);
     }
 

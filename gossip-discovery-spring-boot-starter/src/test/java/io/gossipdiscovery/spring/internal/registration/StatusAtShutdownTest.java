@@ -15,7 +15,6 @@ import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.internal.node.NodeStarter;
 import io.gossipdiscovery.spring.registration.GossipRegistration;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -42,22 +41,6 @@ class StatusAtShutdownTest {
     @Test
     void anInstanceThatIsUpStaysCallableAsALastResort() {
         assertThat(statusesAtShutdownFrom(InstanceStatus.UP)).containsExactly(InstanceStatus.DRAINING);
-    }
-
-    /** Fails if Spring renames the method by which the registration recognizes a shutdown. */
-    @Test
-    void aShutdownIsRecognizedAtItsFirstEvent() {
-        GossipAutoServiceRegistration registration = stock.getBean(GossipAutoServiceRegistration.class);
-        List<Boolean> isRunning = new ArrayList<>();
-        stock.addApplicationListener(event -> {
-            if (event instanceof AvailabilityChangeEvent<?>) {
-                isRunning.add(registration.isRunning());
-            }
-        });
-
-        stock.close();
-
-        assertThat(isRunning).containsExactly(false);
     }
 
     @Test

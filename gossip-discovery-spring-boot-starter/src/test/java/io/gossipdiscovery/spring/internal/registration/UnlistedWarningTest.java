@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.Applications.WebApplication;
+import io.gossipdiscovery.spring.internal.node.StartupJoin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,10 +52,10 @@ class UnlistedWarningTest {
 
     @ParameterizedTest
     @ValueSource(classes = {EndlessRunner.class, EndlessListener.class})
-    void codeThatBlocksTheStartIsNamed(Class<?> blocking) {
+    void codeThatBlocksTheStartIsSuspected(Class<?> blocking) {
         applications.start("shop", new Class<?>[] {WebApplication.class, blocking});
 
-        assertThat(output).contains("because " + blocking.getName() + ".run is still running");
+        assertThat(output).contains("after all runners and listeners have returned");
     }
 
     @ParameterizedTest
@@ -76,7 +77,7 @@ class UnlistedWarningTest {
                 "shop",
                 "gossip.discovery.registration.initial-status=out-of-service",
                 "gossip.discovery.registration.status-file=" + status.toUri());
-        assertThat(shop.getBean(GossipAutoServiceRegistration.class).reasonsForNoCalls(""))
+        assertThat(shop.getBean(GossipAutoServiceRegistration.class).reasonsForNoCalls())
                 .isEmpty();
 
         AvailabilityChangeEvent.publish(shop, ReadinessState.REFUSING_TRAFFIC);
@@ -87,7 +88,8 @@ class UnlistedWarningTest {
 
     private static void warnNow(ApplicationContext context) {
         var registration = context.getBean(GossipAutoServiceRegistration.class);
-        try (UnlistedWarning warning = new UnlistedWarning(registration, Duration.ZERO)) {
+        try (UnlistedWarning warning =
+                new UnlistedWarning(registration, context.getBean(StartupJoin.class), Duration.ZERO)) {
             warning.onApplicationEvent(new InstanceRegisteredEvent<>(registration, ""));
             awaitWarning();
         }

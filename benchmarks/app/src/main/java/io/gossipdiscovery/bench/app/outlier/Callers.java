@@ -60,6 +60,7 @@ class Callers {
                 .web(WebApplicationType.NONE)
                 .properties(
                         "spring.application.name=" + name,
+                        "gossip.discovery.load-balancer.enabled=true",
                         "gossip.discovery.load-balancer.choice=" + choice,
                         "spring.cloud.loadbalancer.eager-load.clients=" + services)
                 .run(arguments)

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring.internal.loadbalancer;
+package io.gossipdiscovery.spring.internal.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Test;
 
 class SupplierCacheTest {
 
-    private List<String> offer = List.of("a");
+    private List<String> catalog = List.of("a");
     private long now;
-    private final SupplierCache cache = new SupplierCache(() -> offer, Object::new, Duration.ofNanos(1000), () -> now);
+    private final SupplierCache cache = new SupplierCache(() -> catalog, Duration.ofNanos(1000), () -> now);
 
     @Test
     void aResultIsKeptForALimitedTime() {
-        cache.getCache("").put("stock", offer);
+        cache.getCache("").put("stock", catalog);
         now = 999;
         assertThat(cache.getCache("").get("stock")).isNotNull();
         now = 1000;
@@ -23,8 +23,8 @@ class SupplierCacheTest {
 
     @Test
     void aChangeEmptiesTheCacheAndALateResultFromBeforeItExpiresSoon() {
-        cache.getCache("").put("stock", offer);
-        offer = List.of("b");
+        cache.getCache("").put("stock", catalog);
+        catalog = List.of("b");
         assertThat(cache.getCache("").get("stock")).isNull();
 
         now = 5;

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring.internal.loadbalancer;
+package io.gossipdiscovery.spring.internal.discovery;
 
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import java.time.Duration;

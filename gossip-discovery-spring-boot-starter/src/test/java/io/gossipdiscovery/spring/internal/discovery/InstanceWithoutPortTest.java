@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring.internal.loadbalancer;
+package io.gossipdiscovery.spring.internal.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -9,12 +9,11 @@ import io.gossipdiscovery.spring.node.GossipNode;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Which instances of a discovery client the load balancer may choose. */
-class InstanceLookupTest {
+class InstanceWithoutPortTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
@@ -25,9 +24,8 @@ class InstanceLookupTest {
             GossipNode node = context.getBean(GossipNode.class);
             node.discovery().register(Instance.of("cart", "worker", "127.0.0.1", 0));
             node.discovery().register(Instance.of("cart", "called", "127.0.0.1", 8080));
-            DiscoveryClient discovery = context.getBean(DiscoveryClient.class);
             await().atMost(Duration.ofSeconds(30))
-                    .until(() -> discovery.getInstances("cart").size() == 2);
+                    .until(() -> node.catalog().all("cart").size() == 2);
 
             LoadBalancerClient client = context.getBean(LoadBalancerClient.class);
             for (int call = 0; call < 4; call++) {

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring.internal.loadbalancer;
+package io.gossipdiscovery.spring.internal.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring.internal.discovery;
+package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Selection;
@@ -11,6 +11,7 @@ import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Failover;
 import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.Choice;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.LoadBalancer;
 import java.util.ArrayList;
@@ -52,18 +53,18 @@ public final class ServiceBalancer {
     public final LongAdder fallbackCalls = new LongAdder();
 
     /** Where the candidates came from. They are not rebuilt while this stays equal. */
-    private volatile Source source = new Merged(List.of());
+    private volatile Source source = new Gossip(null);
 
     private @Nullable String zone;
     private List<Candidate<ServiceInstance>> candidates = List.of();
 
     private sealed interface Source {}
 
-    /** The catalog of this node. Selections are equal only if they are the same object. */
-    private record Gossip(Selection selection) implements Source {}
+    /** The catalog of this node, or null before it is read. Selections are equal only if they are the same object. */
+    private record Gossip(@Nullable Selection selection) implements Source {}
 
-    /** Another discovery client. The selection supplies the other sites for a failover. */
-    private record OtherClient(List<ServiceInstance> instances, Selection selection) implements Source {}
+    /** Addresses from the properties. The selection supplies the other sites for a failover. */
+    private record Fixed(List<ServiceInstance> instances, Selection selection) implements Source {}
 
     /** Gossip and another registry together, during a migration. */
     private record Merged(List<Candidate<ServiceInstance>> candidates) implements Source {}
@@ -78,7 +79,7 @@ public final class ServiceBalancer {
         this.service = service;
         this.router = router;
         this.balancer = new Balancer<>(
-                ServiceBalancer::targetOf,
+                ServiceInstances::targetOf,
                 () -> ThreadLocalRandom.current().nextDouble(),
                 settings.ejectionTime(),
                 settings.choice() == Choice.ADAPTIVE);
@@ -93,11 +94,6 @@ public final class ServiceBalancer {
         return balancer;
     }
 
-    /** Returns the host and port of an instance. */
-    public static Target targetOf(ServiceInstance instance) {
-        return new Target(Objects.requireNonNullElse(instance.getHost(), ""), instance.getPort());
-    }
-
     /**
      * Returns whether the instance at this address is registered without TLS, although other
      * instances of the service use TLS. This happens while a service is switching to TLS.
@@ -105,7 +101,9 @@ public final class ServiceBalancer {
     public synchronized boolean isPlaintextAmongTls(Target address) {
         List<ServiceInstance> all = candidates.stream().map(Candidate::instance).toList();
         return all.stream().anyMatch(ServiceInstance::isSecure)
-                && all.stream().anyMatch(it -> !it.isSecure() && targetOf(it).equals(address));
+                && all.stream()
+                        .anyMatch(it ->
+                                !it.isSecure() && ServiceInstances.targetOf(it).equals(address));
     }
 
     /** Makes the load balancer prefer the instances of a zone. */
@@ -114,11 +112,8 @@ public final class ServiceBalancer {
         update(candidates, source);
     }
 
-    /**
-     * Updates the {@link Balancer} with the instances from the catalog. Returns false if none of
-     * them can be called.
-     */
-    public boolean useGossip(Catalog catalog) {
+    /** Updates the {@link Balancer} with the instances from the catalog. */
+    void useGossip(Catalog catalog) {
         Selection selection = router.select(catalog, service);
         Gossip latest = new Gossip(selection);
         if (!latest.equals(source)) {
@@ -129,34 +124,19 @@ public final class ServiceBalancer {
                 }
             }
         }
-        return !selection.candidates().isEmpty();
     }
 
-    /**
-     * Updates the {@link Balancer} with the instances of another discovery client, such as fixed
-     * addresses from the properties. Failover to other sites still applies.
-     */
-    public synchronized void useOther(List<ServiceInstance> listed, Catalog catalog) {
-        OtherClient latest = new OtherClient(listed, router.select(catalog, service));
-        if (latest.equals(source)) {
-            return;
-        }
-        List<Candidate<ServiceInstance>> all = new ArrayList<>();
-        listed.stream()
-                .filter(it -> !ServiceInstances.isRemote(it)
-                        || latest.selection.candidates().isEmpty())
-                .forEach(it -> all.add(Candidate.of(it, Priority.HEALTHY)));
-        if (!listed.isEmpty()) {
+    /** Updates the {@link Balancer} with fixed addresses from the properties. Failover to other sites still applies. */
+    synchronized void useFixed(List<ServiceInstance> listed, Catalog catalog) {
+        Fixed latest = new Fixed(List.copyOf(listed), router.select(catalog, service));
+        if (!latest.equals(source)) {
+            List<Candidate<ServiceInstance>> all = new ArrayList<>();
+            listed.forEach(it -> all.add(Candidate.of(it, Priority.HEALTHY)));
             candidatesOf(latest.selection).stream()
-                    .filter(it -> !it.site().isEmpty() || isListedImport(it.instance(), listed))
+                    .filter(it -> !it.site().isEmpty())
                     .forEach(all::add);
+            update(all, latest);
         }
-        showToFallback(catalog);
-        update(all, new OtherClient(List.copyOf(listed), latest.selection));
-    }
-
-    private static boolean isListedImport(ServiceInstance instance, List<ServiceInstance> listed) {
-        return ServiceInstances.isRemote(instance) && listed.contains(instance);
     }
 
     /**
@@ -182,18 +162,14 @@ public final class ServiceBalancer {
     private void update(List<Candidate<ServiceInstance>> latest, Source from) {
         List<Candidate<ServiceInstance>> all = new ArrayList<>();
         latest.stream().filter(it -> it.instance().getPort() != 0).forEach(it -> all.add(withMetadata(it)));
-        if (fallback != null && mayFallBack(from) && isUnrestricted(fallback, all.isEmpty())) {
+        // The fallback does not stand in for another registry or for fixed addresses.
+        if (fallback != null && from instanceof Gossip && isUnrestricted(fallback, all.isEmpty())) {
             updateWith(fallback, all, System.nanoTime());
         } else {
             balancer.update(all, System.nanoTime());
         }
         candidates = latest;
         source = from; // last, because other threads skip the lock once they see it
-    }
-
-    /** The fallback does not stand in for another registry or for fixed addresses. */
-    private static boolean mayFallBack(Source source) {
-        return source instanceof Gossip || source instanceof OtherClient other && other.instances.isEmpty();
     }
 
     private boolean isUnrestricted(Fallback fallback, boolean isNeeded) {
@@ -217,7 +193,9 @@ public final class ServiceBalancer {
 
     /** Records whether a check could connect, which decides the priority of the fallback. */
     public synchronized void checked(Target target, boolean connects) {
-        if (fallback != null && fallback.connects != connects && target.equals(targetOf(fallback.instance))) {
+        if (fallback != null
+                && fallback.connects != connects
+                && target.equals(ServiceInstances.targetOf(fallback.instance))) {
             fallback.connects = connects;
             update(candidates, source);
         }

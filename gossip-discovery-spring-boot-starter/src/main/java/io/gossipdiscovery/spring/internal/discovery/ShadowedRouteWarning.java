@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring.internal.loadbalancer;
+package io.gossipdiscovery.spring.internal.discovery;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,0 +1,85 @@
+package io.gossipdiscovery.spring.autoconfigure;
+
+import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
+import io.gossipdiscovery.spring.internal.discovery.CalledService;
+import io.gossipdiscovery.spring.internal.discovery.LoadBalancerDefaults;
+import io.gossipdiscovery.spring.internal.discovery.SupplierCache;
+import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancer;
+import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
+import io.gossipdiscovery.spring.internal.monitoring.CallRecorder;
+import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Objects;
+import java.util.Optional;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+
+/**
+ * Configures the child context that Spring Cloud LoadBalancer creates for each called service, with any load balancer.
+ *
+ * @since 0.1.0
+ */
+@Configuration(proxyBeanMethods = false)
+public final class GossipCalledServiceConfiguration {
+
+    /** Replaces Spring's cache, which would return stopped instances. */
+    @Bean("gossip.supplierCache")
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+    LoadBalancerCacheManager gossipSupplierCache(NodeLifecycle node, ApplicationContext context) {
+        Environment application = Objects.requireNonNull(context.getParent()).getEnvironment();
+        return new SupplierCache(node::catalog, LoadBalancerDefaults.replacedCacheTime(application), System::nanoTime);
+    }
+
+    /** The starter's load balancer informs the node itself. */
+    @Bean("gossip.calledService")
+    @ConditionalOnMissingBean(ServiceBalancers.class)
+    CalledService gossipCalledService(Environment environment, NodeLifecycle node) {
+        return new CalledService(serviceOf(environment), node);
+    }
+
+    @Bean("gossip.callRecorder")
+    @ConditionalOnBean(MissingServiceTracker.class)
+    CallRecorder gossipCallRecorder(
+            Environment environment, Optional<ServiceBalancer> balancer, MissingServiceTracker called) {
+        return new CallRecorder(
+                serviceOf(environment),
+                it -> balancer.isPresent() && balancer.get().isFallback(it),
+                called);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(MeterRegistry.class)
+    static class MeterConfiguration {
+
+        /** Spring Boot would apply a {@code MeterBinder} only in the application's own context. */
+        @Bean("gossip.calledServiceMeters")
+        @ConditionalOnBean({GossipMeters.class, MeterRegistry.class, DiscoveryClient.class})
+        InitializingBean gossipCalledServiceMeters(
+                Environment environment,
+                GossipMeters meters,
+                MeterRegistry registry,
+                DiscoveryClient client,
+                Optional<ServiceBalancer> balancer) {
+            return () -> meters.bindCallable(
+                    serviceOf(environment),
+                    client,
+                    () -> balancer.isPresent() && balancer.get().usesFallback(),
+                    registry);
+        }
+    }
+
+    static String serviceOf(Environment environment) {
+        return Objects.requireNonNull(LoadBalancerClientFactory.getName(environment));
+    }
+}

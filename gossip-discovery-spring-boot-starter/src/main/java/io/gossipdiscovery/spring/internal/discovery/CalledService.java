@@ -1,0 +1,102 @@
+package io.gossipdiscovery.spring.internal.discovery;
+
+import io.gossipdiscovery.internal.catalog.Caller;
+import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
+import io.gossipdiscovery.spring.internal.properties.LoadBalancerSwitch;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.CompletionContext;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.Response;
+
+/**
+ * Tells the node that Spring's own load balancer calls a service. If gossip then loses instances of the service, the
+ * node checks their ports often enough to keep those that still run. Thread-safe.
+ */
+public final class CalledService implements LoadBalancerLifecycle<Object, Object, ServiceInstance>, Caller {
+
+    /** How long after a call the service counts as called. */
+    private static final long ACTIVE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** The number of addresses whose last success is remembered. At the limit, all are forgotten. */
+    private static final int MAX_ADDRESSES = 4096;
+
+    private static final Logger log = BackgroundLog.getLogger(CalledService.class);
+
+    private final String service;
+    private final NodeLifecycle node;
+    private final Map<Target, Long> succeededNanos = new ConcurrentHashMap<>();
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+    /** Restarting the application context creates a new node, which must be told again. */
+    private final AtomicReference<@Nullable RunningNode> toldNode = new AtomicReference<>();
+
+    private volatile long calledNanos;
+
+    public CalledService(String service, NodeLifecycle node) {
+        this.service = service;
+        this.node = node;
+    }
+
+    @Override
+    public void onStart(Request<Object> request) {
+        calledNanos = System.nanoTime();
+        RunningNode running = node.runningNode().orElse(null);
+        if (running == null) {
+            return;
+        }
+        if (toldNode.get() != running && toldNode.getAndSet(running) != running) {
+            running.diagnostics().add(this);
+        }
+        if (!running.catalog().remote(service).isEmpty() && !hasWarned.getAndSet(true)) {
+            log.warn(
+                    "{} has a standby site, but the calls of this application will not fail over to it. To use that site, set {}=true",
+                    service,
+                    LoadBalancerSwitch.PROPERTY);
+        }
+    }
+
+    @Override
+    public void onStartRequest(Request<Object> request, @Nullable Response<ServiceInstance> chosen) {}
+
+    @Override
+    public void onComplete(CompletionContext<Object, ServiceInstance, Object> completion) {
+        Response<ServiceInstance> chosen = completion.getLoadBalancerResponse();
+        ServiceInstance instance = chosen == null ? null : chosen.getServer();
+        // An error response is no sign of life, because it may come from a proxy.
+        if (instance != null
+                && completion.status() == CompletionContext.Status.SUCCESS
+                && ResponseStatus.of(completion.getClientResponse()) < 300) {
+            if (succeededNanos.size() >= MAX_ADDRESSES) {
+                succeededNanos.clear();
+            }
+            succeededNanos.put(ServiceInstances.targetOf(instance), System.nanoTime());
+        }
+    }
+
+    @Override
+    public String service() {
+        return service;
+    }
+
+    @Override
+    public boolean isActive(long nowNanos) {
+        return nowNanos - calledNanos < ACTIVE_NANOS;
+    }
+
+    @Override
+    public boolean hasSucceededSince(Target target, long nanos) {
+        Long last = succeededNanos.get(target);
+        return last != null && last - nanos >= 0;
+    }
+}

@@ -1,0 +1,25 @@
+package io.gossipdiscovery.spring.internal.discovery;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.loadbalancer.ResponseData;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.servlet.function.ServerResponse;
+
+/** Reads the status from the response that a client reports to a {@code LoadBalancerLifecycle}. */
+public final class ResponseStatus {
+
+    private static final boolean HAS_WEB_MVC = ClassUtils.isPresent(
+            "org.springframework.web.servlet.function.ServerResponse", ResponseStatus.class.getClassLoader());
+
+    private ResponseStatus() {}
+
+    /** Returns the HTTP status, or 200 for a response that has none. */
+    public static int of(@Nullable Object response) {
+        if (response instanceof ResponseData data && data.getHttpStatus() != null) {
+            return data.getHttpStatus().value();
+        }
+        return HAS_WEB_MVC && response instanceof ServerResponse ofGateway
+                ? ofGateway.statusCode().value()
+                : 200;
+    }
+}

@@ -1,0 +1,92 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.spring.node.GossipNode;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
+
+/** The Micrometer meters that describe the load balancer of each called service. Thread-safe. */
+public final class BalancerMeters {
+
+    private final GossipNode node;
+
+    /** Spring creates a balancer for each way in which a name is spelled, and they share their meters. */
+    private final Map<Tags, List<ServiceBalancer>> spellings = new ConcurrentHashMap<>();
+
+    public BalancerMeters(GossipNode node) {
+        this.node = node;
+    }
+
+    /** Adds a balancer to the meters with these tags. */
+    public void bind(ServiceBalancer balancer, Tags tags, MeterRegistry registry) {
+        List<ServiceBalancer> balancers = new CopyOnWriteArrayList<>(List.of(balancer));
+        List<ServiceBalancer> earlier = spellings.putIfAbsent(tags, balancers);
+        if (earlier != null) {
+            earlier.add(balancer);
+            return;
+        }
+        sum("gossip.ejections", tags, balancers, it -> it.ejections)
+                .description("Times that this application stopped calling an instance, because it could not connect")
+                .register(registry);
+        sum("gossip.retries", tags, balancers, it -> it.retries)
+                .description("Times that the load balancer chose an instance after a failed attempt")
+                .register(registry);
+        sum("gossip.fallback.calls", tags, balancers, it -> it.fallbackCalls)
+                .description("Calls that this application sent to the fallback address")
+                .register(registry);
+        for (boolean isSlow : List.of(false, true)) {
+            Gauge.builder("gossip.outlier.instances", balancers, all -> countOutliers(all, isSlow))
+                    .tags(tags)
+                    .tags("reason", isSlow ? "slow" : "failing")
+                    .description("Instances that answer this application worse than their siblings, beyond"
+                            + " chance, by reason: failing or slow")
+                    .register(registry);
+        }
+        Gauge.builder("gossip.failover.share", balancer, this::failoverShare)
+                .tags(tags)
+                .description("Part of this application's calls that go to other sites, from 0 to 1")
+                .register(registry);
+    }
+
+    private static FunctionCounter.Builder<List<ServiceBalancer>> sum(
+            String name, Tags tags, List<ServiceBalancer> parts, Function<ServiceBalancer, LongAdder> count) {
+        return FunctionCounter.builder(
+                        name,
+                        parts,
+                        all -> all.stream().map(count).mapToLong(LongAdder::sum).sum())
+                .tags(tags);
+    }
+
+    private double failoverShare(ServiceBalancer balancer) {
+        return balancer.failover(node.catalog(), System.nanoTime()).stream()
+                .flatMap(it -> it.shares().values().stream())
+                .mapToDouble(it -> it)
+                .sum();
+    }
+
+    private static long countOutliers(List<ServiceBalancer> balancers, boolean isSlow) {
+        Set<Target> outliers = new HashSet<>();
+        for (ServiceBalancer service : balancers) {
+            for (var it :
+                    service.balancer().snapshot(System.nanoTime()).statistics().entrySet()) {
+                if (it.getValue()
+                        .outlier()
+                        .filter(how -> how.isSlow() == isSlow)
+                        .isPresent()) {
+                    outliers.add(it.getKey());
+                }
+            }
+        }
+        return outliers.size();
+    }
+}

@@ -1,0 +1,68 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.Selection;
+import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.report.history.TerminatedInstance;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
+import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
+import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.LoadBalancer;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/** The load balancing state of each service that this application has called. Thread-safe. */
+public final class ServiceBalancers {
+
+    private final ApplicationRouting routing;
+
+    /** There is one entry for each child context that Spring Cloud LoadBalancer has created. */
+    private final Map<String, ServiceBalancer> balancers = new ConcurrentSkipListMap<>(String.CASE_INSENSITIVE_ORDER);
+
+    public ServiceBalancers(ApplicationRouting routing) {
+        this.routing = routing;
+    }
+
+    /** Returns the router from which the balancers get their instances. */
+    public Router router() {
+        return routing.router();
+    }
+
+    /** Creates the load balancing state of a service, and makes it visible to the actuator. */
+    public ServiceBalancer newBalancer(String service, LoadBalancer settings, NodeLifecycle node) {
+        Fallback fallback = FallbackTemplate.expand(settings.fallback(), service)
+                .filter(routing.client().filter())
+                .map(it -> new Fallback(it, routing.client().filter(), () -> lastTerminated(node, service)))
+                .orElse(null);
+        ServiceBalancer balancer = new ServiceBalancer(service, routing.router(), settings, fallback);
+        balancers.put(service, balancer);
+        return balancer;
+    }
+
+    private static Optional<Instance> lastTerminated(NodeLifecycle node, String service) {
+        return node.runningNode().stream()
+                .flatMap(it -> it.diagnostics().terminatedInstances().stream())
+                .map(TerminatedInstance::instance)
+                .filter(it -> it.qualifiedService().equalsIgnoreCase(service))
+                .reduce((earlier, later) -> later);
+    }
+
+    /**
+     * Returns the load balancing state of a service, or empty if the application has never called
+     * it. The name is not case-sensitive.
+     */
+    public Optional<ServiceBalancer> balancer(String service) {
+        return Optional.ofNullable(balancers.get(service));
+    }
+
+    /**
+     * Returns which instances of a service get this application's calls, and why the others do not.
+     */
+    public Selection select(Catalog catalog, String service, long nowNanos) {
+        return balancer(service)
+                .map(it -> it.select(catalog, nowNanos))
+                .orElseGet(() -> routing.router().select(catalog, service));
+    }
+}
