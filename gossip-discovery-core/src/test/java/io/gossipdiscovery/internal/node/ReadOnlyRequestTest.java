@@ -115,15 +115,15 @@ class ReadOnlyRequestTest {
 
         assertFormat(
                 new ReadOnlyRequest.Calls(7),
-                new CallReport("a", List.of(callee), window.series(0, 10_000_000_000L), List.of(failures), true),
+                new CallReport(
+                        "a", List.of(callee), window.series(0, 10_000_000_000L), List.of(failures), true, List.of("u")),
                 more -> "016101"
                         + group("01730000" + "0601" + "0177" + "01" + group("0168005002" + more) + "01" + more)
                         + "010a05"
                         + "5f040102010101"
                         + "01"
                         + "01"
-                        + group("0147012ff40301450109" + more)
-                        + "01"
+                        + group("0147012ff40301450109" + more) + "01" + "010175"
                         + more);
     }
 
@@ -151,7 +151,8 @@ class ReadOnlyRequestTest {
                         time,
                         chart,
                         List.of(new CallGraph.ServedMetrics("v", figures)),
-                        List.of())));
+                        List.of())),
+                List.of(new CallGraph.UncountedEdge("c", "u", 2)));
         UnaryOperator<String> problemBytes = more ->
                 group("0846414c4c4241434b" + "01730101610162" + "01" + timeBytes + "0130" + "010173" + "010163" + more);
         UnaryOperator<String> edgeBytes =
@@ -176,8 +177,8 @@ class ReadOnlyRequestTest {
                                         + "0105010401030102"
                                         + "01"
                                         + group("0176090807060504030201" + more)
-                                        + "00"
-                                        + more)
+                                        + "00" + more)
+                                + "01" + group("0163017502" + more)
                                 + more)
                         + more);
         assertFormat(new ReadOnlyRequest.Diagnose(), Optional.empty(), more -> "00" + more);
@@ -296,7 +297,10 @@ class ReadOnlyRequestTest {
     }
 
     private static String group(String fields) {
-        return "%02x%s".formatted(fields.length() / 2, fields);
+        int length = fields.length() / 2;
+        String varint =
+                length < 128 ? "%02x".formatted(length) : "%02x%02x".formatted(128 + length % 128, length / 128);
+        return varint + fields;
     }
 
     private static byte[] bytes(String hex) {

@@ -60,8 +60,8 @@ class WorkFollowsChangeTest {
         }
         var callee = new CallReport.Callee(
                 "a-typical-name", balancer.window().series(0, end), 10, Symptom.ERROR, "", List.of(), false);
-        CallReport report =
-                new CallReport("a-typical-name", Collections.nCopies(10, callee), callee.series(), List.of(), false);
+        CallReport report = new CallReport(
+                "a-typical-name", Collections.nCopies(10, callee), callee.series(), List.of(), false, List.of());
 
         long start = node.traffic();
         double idlePackets = node.readCalls(0, 60, report).packets();

@@ -115,6 +115,30 @@ class CallsOnThePageTest {
     }
 
     @Test
+    void uncountedCallsHaveArrowsAndThePageSaysOnceHowToCountThem() throws IOException {
+        List.of("orders", "shop", "stock").forEach(it -> cluster.start(it, "1.0.0", 1, 2));
+        cluster.awaitCallable(7);
+        List.of("shop-1", "shop-2").forEach(it -> cluster.callWithoutCounting(it, "orders"));
+        List.of("orders-1", "orders-2").forEach(cluster::keepServing);
+        cluster.callWithoutCounting("orders-1", "stock");
+        cluster.keepCallingFrom("orders-2", "stock", "");
+
+        browser.open(cluster.url("/actuator/gossip?service=orders"));
+
+        browser.await("h1:not(.amber, .alarm)", "All 4 services are up.");
+        browser.await(".charts", "Counted by its instances.");
+        browser.await(".callers [data-service='shop']", "not counted");
+        browser.await(".callees", "not counted");
+        browser.await(".traffic[data-service='stock']", "from some callers only");
+        assertThat(browser.text("body"))
+                .containsOnlyOnce("gossip.discovery.load-balancer.enabled=true")
+                .doesNotContain("No call", "incomplete");
+        assertThat(browser.accessibilityProblems()).isEmpty();
+        save("uncounted", "body", ".last-hour");
+        assertThat(browser.consoleMessages()).isEmpty();
+    }
+
+    @Test
     void thePageSaysThatItsPictureIsIncomplete() {
         cluster.start("stock", "1.0.0", 1, 3);
         cluster.awaitCallable(4);

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.calls.NamedBalancer;
 import io.gossipdiscovery.internal.calls.balancer.Balancer;
+import io.gossipdiscovery.internal.calls.balancer.CallWindow;
 import io.gossipdiscovery.internal.calls.balancer.Outcome;
+import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
@@ -225,6 +227,29 @@ final class Cluster implements AutoCloseable {
         }
         calls.scheduleAtFixedRate(() -> call.accept(System.nanoTime()), 0, pause, TimeUnit.NANOSECONDS);
         members.get(id).diagnostics().add(new NamedBalancer(service, balancer));
+    }
+
+    void callWithoutCounting(String id, String service) {
+        members.get(id).diagnostics().add(new PlainCaller(service));
+    }
+
+    /** Calls a service as Spring's own load balancer does, without counting. */
+    private record PlainCaller(String service) implements Caller {
+        @Override
+        public boolean isActive(long nowNanos) {
+            return true;
+        }
+
+        @Override
+        public boolean hasSucceededSince(Target target, long nanos) {
+            return false;
+        }
+    }
+
+    /** Lets an instance serve ten requests a second, until the cluster is closed. */
+    void keepServing(String id) {
+        CallWindow window = members.get(id).diagnostics().servedRequests().window();
+        calls.scheduleAtFixedRate(() -> window.addServed(200, System.nanoTime()), 0, 100, TimeUnit.MILLISECONDS);
     }
 
     /** Lets the member of an instance start a call that never ends. */

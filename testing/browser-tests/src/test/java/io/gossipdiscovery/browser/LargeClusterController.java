@@ -105,7 +105,8 @@ class LargeClusterController {
                 real.missing(),
                 real.since(),
                 real.edges(),
-                services);
+                services,
+                real.uncounted());
     }
 
     /** Serves the page as an application with a strict policy does. */

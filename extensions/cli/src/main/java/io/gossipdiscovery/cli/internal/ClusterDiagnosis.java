@@ -8,8 +8,10 @@ import io.gossipdiscovery.internal.calls.metrics.CallGraph;
 import io.gossipdiscovery.internal.calls.metrics.CallGraph.Edge;
 import io.gossipdiscovery.internal.calls.metrics.CallGraph.Gap;
 import io.gossipdiscovery.internal.calls.metrics.CallGraph.Missing;
+import io.gossipdiscovery.internal.calls.metrics.CallGraph.UncountedEdge;
 import io.gossipdiscovery.internal.calls.metrics.CallReport;
 import io.gossipdiscovery.internal.node.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.Sentences;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
@@ -82,6 +84,9 @@ public record ClusterDiagnosis(
                         edges,
                         all.services().stream()
                                 .filter(it -> isIt.test(it.service()))
+                                .toList(),
+                        all.uncounted().stream()
+                                .filter(it -> isIt.test(it.service()) || isIt.test(it.caller()))
                                 .toList()));
     }
 
@@ -98,6 +103,10 @@ public record ClusterDiagnosis(
 
     public List<Edge> edges() {
         return callGraph == null ? List.of() : callGraph.edges();
+    }
+
+    public List<UncountedEdge> uncounted() {
+        return callGraph == null ? List.of() : callGraph.uncounted();
     }
 
     /** Returns a line for each instance that a caller avoids. */
@@ -133,6 +142,11 @@ public record ClusterDiagnosis(
                 lines.add("Calls may be missing from %s of %s nodes (%s), such as %s."
                         .formatted(names.size(), graph.asked(), reason, names.get(0)));
             }
+        }
+        if (!uncounted().isEmpty()) {
+            lines.add(
+                    "Calls from " + Sentences.names(uncounted().stream().map(UncountedEdge::caller))
+                            + " are not counted. To count them, set gossip.discovery.load-balancer.enabled=true in the callers.");
         }
         return lines;
     }

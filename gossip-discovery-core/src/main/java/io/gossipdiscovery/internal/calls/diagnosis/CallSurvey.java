@@ -15,6 +15,7 @@ import io.gossipdiscovery.internal.calls.metrics.CallGraph.Gap;
 import io.gossipdiscovery.internal.calls.metrics.CallGraph.Metrics;
 import io.gossipdiscovery.internal.calls.metrics.CallGraph.Missing;
 import io.gossipdiscovery.internal.calls.metrics.CallGraph.ServiceMetrics;
+import io.gossipdiscovery.internal.calls.metrics.CallGraph.UncountedEdge;
 import io.gossipdiscovery.internal.calls.metrics.CallReport;
 import io.gossipdiscovery.internal.calls.metrics.CallReport.Callee;
 import io.gossipdiscovery.internal.calls.metrics.MemberCounts;
@@ -55,6 +56,9 @@ public final class CallSurvey {
     private final List<Missing> missing = new ArrayList<>();
 
     private final List<MemberCounts> reports = new ArrayList<>();
+
+    /** The applications that call each service without counting, with one entry for each of their members. */
+    private final Map<String, List<String>> uncounted = new TreeMap<>(CASE_INSENSITIVE_ORDER);
 
     /** The services that each application offers. */
     private final Map<String, Set<String>> offered = new TreeMap<>(CASE_INSENSITIVE_ORDER);
@@ -102,6 +106,9 @@ public final class CallSurvey {
         starts.merge(application, member.id().started(), (a, b) -> a.isBefore(b) ? a : b);
         double weight = sample.weightOf(member);
         report.services().forEach(it -> reports.add(new Called(member, application, it, weight)));
+        for (String service : byName(report.uncounted().stream(), it -> it).keySet()) {
+            uncounted.computeIfAbsent(service, any -> new ArrayList<>()).add(application);
+        }
         if (!report.served().buckets().isEmpty()) {
             reports.add(new Served(member, application, report.served(), report.failures(), weight));
         }
@@ -112,7 +119,7 @@ public final class CallSurvey {
      * other ones.
      */
     public Diagnosis evaluate() {
-        List<ServiceCounts> counts = ServiceCounts.of(reports.stream());
+        List<ServiceCounts> counts = ServiceCounts.of(reports.stream(), uncounted::containsKey);
         Outages outages = new Outages(counts, offered);
         List<Edge> edges = counts.stream()
                 .flatMap(it -> it.callers().parts().stream())
@@ -148,7 +155,16 @@ public final class CallSurvey {
                         List.copyOf(missing),
                         since,
                         edges,
-                        services));
+                        services,
+                        uncountedEdges()));
+    }
+
+    private List<UncountedEdge> uncountedEdges() {
+        List<UncountedEdge> edges = new ArrayList<>();
+        uncounted.forEach((service, callers) -> byName(callers.stream(), it -> it)
+                .forEach((caller, members) -> edges.add(new UncountedEdge(caller, service, members.size()))));
+        edges.sort(Comparator.comparing(UncountedEdge::caller, CASE_INSENSITIVE_ORDER));
+        return List.copyOf(edges);
     }
 
     /**
@@ -178,10 +194,7 @@ public final class CallSurvey {
                 .map(ServiceAnomaly::isCountedByCallers)
                 .orElseGet(() -> !it.hasOtherClients());
         return ServiceMetrics.of(
-                showsCallers ? it.callers() : it.instances(),
-                it.instances(),
-                outages.errorsOf(it.service()).isPresent(),
-                now);
+                it, showsCallers, outages.errorsOf(it.service()).isPresent(), now);
     }
 
     private Edge edge(MemberGroup<Called> group, Optional<ServiceAnomaly> errors) {

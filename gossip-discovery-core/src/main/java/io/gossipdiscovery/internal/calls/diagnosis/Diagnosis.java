@@ -12,6 +12,7 @@ import io.gossipdiscovery.internal.calls.metrics.CallGraph.Missing;
 import io.gossipdiscovery.internal.calls.metrics.CallGraph.ServedMetrics;
 import io.gossipdiscovery.internal.calls.metrics.CallGraph.ServiceMetrics;
 import io.gossipdiscovery.internal.calls.metrics.CallGraph.Source;
+import io.gossipdiscovery.internal.calls.metrics.CallGraph.UncountedEdge;
 import io.gossipdiscovery.internal.swim.message.Codec;
 import io.gossipdiscovery.model.ProblemKind;
 import java.time.Instant;
@@ -36,7 +37,7 @@ public record Diagnosis(List<Problem> problems, @Nullable CallGraph callGraph) {
                 codec.groups(problems, new Problem(ProblemKind.CALLS_FAIL, "", false, "", ""), Diagnosis::problem),
                 codec.optional(
                         callGraph,
-                        new CallGraph(Instant.EPOCH, 0, 0, List.of(), Instant.EPOCH, List.of(), List.of()),
+                        new CallGraph(Instant.EPOCH, 0, 0, List.of(), Instant.EPOCH, List.of(), List.of(), List.of()),
                         it -> codec.group(group -> graph(group, it))));
     }
 
@@ -75,7 +76,12 @@ public record Diagnosis(List<Problem> problems, @Nullable CallGraph callGraph) {
                         graph.edges(),
                         new Edge("", "", 0, false, Metrics.NONE, Instant.EPOCH, List.of()),
                         Diagnosis::edge),
-                codec.groups(graph.services(), ANY_SERVICE, Diagnosis::service));
+                codec.groups(graph.services(), ANY_SERVICE, Diagnosis::service),
+                codec.groups(
+                        graph.uncounted(),
+                        new UncountedEdge("", "", 0),
+                        (group, it) -> new UncountedEdge(
+                                text(group, it.caller()), text(group, it.service()), group.count(it.members()))));
     }
 
     private static Edge edge(Codec codec, Edge edge) {

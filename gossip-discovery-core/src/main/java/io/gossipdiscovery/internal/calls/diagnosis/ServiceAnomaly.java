@@ -201,7 +201,7 @@ final class ServiceAnomaly {
         if (called == null) {
             return anomaly.summary("requests to " + service());
         }
-        return anomaly.summary("calls "
+        return anomaly.summary((counts.hasUncountedCallers() ? "counted calls " : "calls ")
                 + (sparesCallers() ? "from " + namesOf(affected, called.spared()) + " " : "")
                 + "to "
                 + service());

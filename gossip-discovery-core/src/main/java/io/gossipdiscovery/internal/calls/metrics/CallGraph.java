@@ -22,8 +22,9 @@ import java.util.List;
  * @param asked how many of them the figures should cover. In a large cluster, they are a sample
  * @param missing those of the asked members whose calls are unknown, or known only in part
  * @param since from this time on, each application has had a member that reports its calls
- * @param edges sorted by caller and service
- * @param services the services that have had calls or requests, sorted by name
+ * @param edges the counted calls, sorted by caller and service
+ * @param services the services whose calls or requests have been counted, sorted by name
+ * @param uncounted the calls that their callers do not count, sorted by caller and service
  */
 public record CallGraph(
         Instant time,
@@ -32,7 +33,8 @@ public record CallGraph(
         List<Missing> missing,
         Instant since,
         List<Edge> edges,
-        List<ServiceMetrics> services) {
+        List<ServiceMetrics> services,
+        List<UncountedEdge> uncounted) {
 
     /** Why the calls of a member are unknown. */
     public enum Gap {
@@ -120,10 +122,20 @@ public record CallGraph(
             Instant lastCall,
             List<FaultyInstance> faults) {}
 
+    /**
+     * An application that has called a service through another load balancer than ours. If only some of its members
+     * do so, the others have an {@link Edge}.
+     *
+     * @param members how many members of the application have called the service without counting
+     */
+    public record UncountedEdge(String caller, String service, int members) {}
+
     /** The side that has counted the metrics of a service. The two counts are never added. */
     public enum Source {
         CALLERS,
-        INSTANCES
+        INSTANCES,
+        /** The service also has callers that do not count, so the metrics cover only a part of its traffic. */
+        SOME_CALLERS
     }
 
     /**
@@ -155,14 +167,15 @@ public record CallGraph(
         /**
          * Adds up the counts of a service.
          *
-         * @param shown those of either its callers or its instances
+         * @param showsCallers whether to use the counts of its callers instead of those of its instances
          */
-        public static ServiceMetrics of(
-                MemberGroup<?> shown, MemberGroup<Served> served, boolean failing, Instant now) {
-
+        public static ServiceMetrics of(ServiceCounts counts, boolean showsCallers, boolean failing, Instant now) {
+            MemberGroup<Served> served = counts.instances();
+            MemberGroup<?> shown = showsCallers ? counts.callers() : served;
+            Source callers = counts.hasUncountedCallers() ? Source.SOME_CALLERS : Source.CALLERS;
             return new ServiceMetrics(
                     shown.first().service(),
-                    shown.first() instanceof Served ? Source.INSTANCES : Source.CALLERS,
+                    showsCallers ? callers : Source.INSTANCES,
                     failing,
                     Metrics.ofLastMinute(shown, now),
                     Collections.max(startsOf(shown)),

@@ -24,15 +24,17 @@ import java.util.stream.Stream;
  * @param served has no buckets if the application has measured no request
  * @param failures how the latest of the served requests have failed
  * @param isTruncated whether a limit has cut off services or instances
+ * @param uncounted the services that the application has called through another load balancer, which counts nothing
  */
 public record CallReport(
         String application,
         List<Callee> services,
         CallSeries served,
         List<RecentFailures> failures,
-        boolean isTruncated) {
+        boolean isTruncated,
+        List<String> uncounted) {
 
-    /** The maximum number of services. Those with recent errors are kept first, then the latest. */
+    /** The maximum number of services in each list. Those with recent errors are kept first, then the latest. */
     public static final int MAX_SERVICES = 64;
 
     /** The maximum number of faulty instances of all services together. */
@@ -44,7 +46,7 @@ public record CallReport(
     /** A report with a greater duration or count is invalid, so that sums cannot overflow. */
     private static final long MAX_NUMBER = 1L << 44;
 
-    public static final CallReport EMPTY = new CallReport("", List.of(), CallSeries.EMPTY, List.of(), false);
+    public static final CallReport EMPTY = new CallReport("", List.of(), CallSeries.EMPTY, List.of(), false, List.of());
 
     /**
      * The calls to one service.
@@ -94,7 +96,7 @@ public record CallReport(
     public record Fault(String host, int port, InstanceFault kind) {}
 
     CallReport truncatedTo(int count) {
-        return new CallReport(application, services.subList(0, count), served, failures, true);
+        return new CallReport(application, services.subList(0, count), served, failures, true, uncounted);
     }
 
     public CallReport readOrWrite(Codec codec) {
@@ -104,10 +106,12 @@ public record CallReport(
                 codec.groups(services, any, CallReport::callee),
                 series(codec, served),
                 codec.groups(failures, new RecentFailures(new Failure("", "", 0, ""), List.of()), CallReport::failures),
-                codec.flag(isTruncated));
+                codec.flag(isTruncated),
+                codec.list(uncounted, "", it -> service(codec, it)));
         int faults = report.services.stream().mapToInt(it -> it.faults.size()).sum();
         Codec.check(
                 report.services.size() <= MAX_SERVICES
+                        && report.uncounted.size() <= MAX_SERVICES
                         && faults <= MAX_FAULTS
                         && report.failures.stream()
                                         .mapToInt(it -> it.ages().size())
@@ -117,11 +121,15 @@ public record CallReport(
         return report;
     }
 
-    private static Callee callee(Codec codec, Callee it) {
-        String service = text(codec, it.service);
+    private static String service(Codec codec, String name) {
+        String service = text(codec, name);
         Codec.check(!service.isEmpty(), DropReason.MALFORMED);
+        return service;
+    }
+
+    private static Callee callee(Codec codec, Callee it) {
         return new Callee(
-                service,
+                service(codec, it.service),
                 series(codec, it.series),
                 codec.varint(it.idleMillis, MAX_NUMBER),
                 codec.constant(it.latestError, Symptom.ERROR),

@@ -19,9 +19,10 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /**
- * Creates the {@link CallReport} of this node from its load balancers and its served requests. It
+ * Creates the {@link CallReport} of this node from its callers and its served requests. It
  * has no clock, and waits for no call, so the event loop may use it. Thread-safe.
  */
 public final class LocalCalls {
@@ -95,19 +96,37 @@ public final class LocalCalls {
         closed.forEach((service, it) -> all.add(counted.apply(service, it)));
         all.removeIf(it -> it.idleMillis() == Long.MAX_VALUE);
         Map<String, Callee> byService = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        // A gateway may take a name from an untrusted request.
         all.stream()
-                .filter(it -> !it.service().isEmpty() && CallReport.isName(it.service()))
+                .filter(it -> isReportable(it.service()))
                 .forEach(it -> byService.merge(it.service(), it, Callee::plus));
         List<Callee> sorted =
                 byService.values().stream().sorted(MOST_IMPORTANT_FIRST).toList();
         List<Callee> kept = withinLimits(sorted);
+        List<String> uncounted = uncounted(nowNanos);
         return new CallReport(
                 application,
                 kept,
                 served.window().series(phase, nowNanos),
                 served.failures(nowNanos),
-                !kept.equals(sorted));
+                !kept.equals(sorted) || uncounted.size() > CallReport.MAX_SERVICES,
+                uncounted.stream().limit(CallReport.MAX_SERVICES).toList());
+    }
+
+    /** Returns the services of the callers that count nothing, the recently called ones first. */
+    private List<String> uncounted(long nowNanos) {
+        List<String> active = new ArrayList<>();
+        List<String> idle = new ArrayList<>();
+        for (Caller it : callers) {
+            if (!(it instanceof NamedBalancer) && isReportable(it.service())) {
+                (it.isActive(nowNanos) ? active : idle).add(it.service());
+            }
+        }
+        return Stream.concat(active.stream(), idle.stream()).distinct().toList();
+    }
+
+    /** A gateway may take the name of a service from an untrusted request. */
+    private static boolean isReportable(String service) {
+        return !service.isEmpty() && CallReport.isName(service);
     }
 
     private Callee withRouting(Callee calls, NamedBalancer named, long nowNanos) {

@@ -5,23 +5,28 @@ import io.gossipdiscovery.internal.calls.metrics.MemberCounts.Called;
 import io.gossipdiscovery.internal.calls.metrics.MemberCounts.Served;
 import io.gossipdiscovery.internal.report.Sentences;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * What the callers and the instances of one service have counted. One of the groups may be empty.
+ *
+ * @param hasUncountedCallers whether some member calls the service without counting
  */
-public record ServiceCounts(String service, MemberGroup<Called> callers, MemberGroup<Served> instances) {
+public record ServiceCounts(
+        String service, MemberGroup<Called> callers, MemberGroup<Served> instances, boolean hasUncountedCallers) {
 
     /** The two counts of the same requests differ by less than this factor. */
     private static final double SAME_TRAFFIC = 1.1;
 
     /** Groups counts by their service, in alphabetical order. */
-    public static List<ServiceCounts> of(Stream<MemberCounts> all) {
+    public static List<ServiceCounts> of(Stream<MemberCounts> all, Predicate<String> hasUncountedCallers) {
         return Sentences.byName(all, MemberCounts::service).entrySet().stream()
                 .map(it -> new ServiceCounts(
                         it.getKey(),
                         MemberGroup.dividedBy(Called::application, only(Called.class, it.getValue())),
-                        MemberGroup.dividedBy(Served::version, only(Served.class, it.getValue()))))
+                        MemberGroup.dividedBy(Served::version, only(Served.class, it.getValue())),
+                        hasUncountedCallers.test(it.getKey())))
                 .toList();
     }
 
@@ -34,7 +39,9 @@ public record ServiceCounts(String service, MemberGroup<Called> callers, MemberG
      * ingress.
      */
     public boolean hasOtherClients() {
-        return callers.members().isEmpty() || lastMinute(instances) > SAME_TRAFFIC * lastMinute(callers);
+        return callers.members().isEmpty()
+                || hasUncountedCallers && !instances.members().isEmpty()
+                || lastMinute(instances) > SAME_TRAFFIC * lastMinute(callers);
     }
 
     private static long lastMinute(MemberGroup<?> group) {

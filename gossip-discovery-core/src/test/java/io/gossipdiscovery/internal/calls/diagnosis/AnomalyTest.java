@@ -213,8 +213,9 @@ class AnomalyTest {
                 new CallReport.Callee("stock", it.window().series((int) (now / SECOND), now), 0, Symptom.ERROR),
                 1)));
         return Stream.of(Metric.values())
-                .flatMap(it ->
-                        ServiceAnomaly.of(ServiceCounts.of(reports.stream()).get(0), it).stream())
+                .flatMap(it -> ServiceAnomaly.of(
+                        ServiceCounts.of(reports.stream(), any -> false).get(0), it)
+                        .stream())
                 .map(it -> it.anomaly)
                 .filter(it -> !it.hasEnded)
                 .toList();

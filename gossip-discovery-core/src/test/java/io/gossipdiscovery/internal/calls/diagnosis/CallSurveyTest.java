@@ -169,8 +169,8 @@ class CallSurveyTest {
     private Diagnosis evaluate() {
         CallSurvey survey = survey();
         survey.toAsk()
-                .forEach(it ->
-                        survey.add(it, new CallReport("", callees.get(it.id()), CallSeries.EMPTY, List.of(), false)));
+                .forEach(it -> survey.add(
+                        it, new CallReport("", callees.get(it.id()), CallSeries.EMPTY, List.of(), false, List.of())));
         return survey.evaluate();
     }
 }

@@ -15,9 +15,13 @@ import io.gossipdiscovery.internal.calls.balancer.Balancer;
 import io.gossipdiscovery.internal.calls.balancer.Call;
 import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import io.gossipdiscovery.internal.calls.metrics.CallGraph;
+import io.gossipdiscovery.internal.calls.metrics.CallGraph.Source;
+import io.gossipdiscovery.internal.calls.metrics.CallGraph.UncountedEdge;
 import io.gossipdiscovery.internal.calls.metrics.LocalCalls;
+import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.catalog.PlainCaller;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.node.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.history.History;
@@ -47,7 +51,8 @@ class DiagnoserTest {
     private static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
 
     private final Map<String, Member> members = new LinkedHashMap<>();
-    private final Map<String, List<NamedBalancer>> balancers = new HashMap<>();
+    private final Map<String, List<Caller>> callers = new HashMap<>();
+    private final Map<String, LocalCalls> calls = new HashMap<>();
     private CatalogKeeper keeper = new CatalogKeeper();
     private Instant now = START;
     private final History history = new History(new NodeId(Address.v4(1, 1), 1), () -> now, () -> 0, event -> {});
@@ -390,6 +395,76 @@ class DiagnoserTest {
         assertThat(diagnose()).isEmpty();
     }
 
+    @Test
+    void aCallerThatDoesNotCountIsKnownAndIsNoProblem() {
+        start("shop-2");
+        callWithoutCounting("shop-1", "tax");
+        callWithoutCounting("shop-1", "TAX");
+        callWithoutCounting("shop-2", "Tax");
+
+        CallGraph graph = survey().callGraph();
+
+        assertThat(graph.uncounted()).containsExactly(new UncountedEdge("shop", "tax", 2));
+        assertThat(graph.edges()).isEmpty();
+        assertThat(graph.services()).isEmpty();
+        assertThat(graph.missing()).isEmpty();
+        assertThat(diagnose()).isEmpty();
+    }
+
+    @Test
+    void servedRequestsAloneShowAFailingService() {
+        callWithoutCounting("shop-1", "tax");
+        serve("tax-1", 200, 60);
+
+        serve("tax-1", 500, 15);
+
+        assertThat(diagnose())
+                .map(Problem::summary, Problem::affectsCalls)
+                .containsExactly(tuple("100 % of the requests to tax fail.", true));
+    }
+
+    @Test
+    void theLossOfAllInstancesIsToldWithoutAnyCount() {
+        callWithoutCounting("shop-1", "tax");
+
+        set("tax-1", MemberStatus.DEAD, InstanceStatus.UP);
+        members.remove("tax-1");
+        keeper = new CatalogKeeper(); // as after a refused port check
+        set("shop-1", MemberStatus.ALIVE, InstanceStatus.UP);
+
+        assertThat(diagnose())
+                .map(Problem::summary, Problem::affectsCalls)
+                .containsExactly(tuple("tax has no instance.", true));
+    }
+
+    @Test
+    void theCountsOfSomeCallersDoNotPassForTheWholeTraffic() {
+        callWithoutCounting("shop-1", "TAX");
+        work("orders-1 tax");
+        assertThat(survey().callGraph().services()).map(it -> it.source()).containsExactly(Source.SOME_CALLERS);
+
+        serve("tax-1", 200, 60);
+        assertThat(survey().callGraph().services()).map(it -> it.source()).containsExactly(Source.INSTANCES);
+
+        fail("orders-1 tax");
+        serve("tax-1", 200, 15);
+        assertThat(survey().callGraph().services()).map(it -> it.source()).containsExactly(Source.SOME_CALLERS);
+        assertThat(diagnose()).map(Problem::summary).containsExactly("100 % of the counted calls to tax fail.");
+    }
+
+    private void callWithoutCounting(String member, String service) {
+        callers.get(member).add(new PlainCaller(service, true));
+    }
+
+    /** Lets a member answer two requests a second. */
+    private void serve(String member, int status, int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            calls.get(member).served().window().addServed(status, nanos());
+            calls.get(member).served().window().addServed(status, nanos());
+            pass(1);
+        }
+    }
+
     private void work(String... all) {
         Stream.of(all).forEach(it -> routes.put(List.of(it.split(" ")), Outcome.SUCCESS));
         pass(60);
@@ -409,12 +484,12 @@ class DiagnoserTest {
 
     @SuppressWarnings("unchecked")
     private void call(List<String> route, Outcome outcome) {
-        List<NamedBalancer> own = balancers.get(route.get(0));
+        List<Caller> own = callers.get(route.get(0));
         String service = route.get(1);
         if (own.stream().noneMatch(it -> it.service().equals(service))) {
             own.add(new NamedBalancer(service, new Balancer<Instance>(Target::of, () -> 0.5, Duration.ZERO, true)));
         }
-        var balancer = (Balancer<Instance>) own.stream()
+        var balancer = (Balancer<Instance>) NamedBalancer.among(own).stream()
                 .filter(it -> it.service().equals(service))
                 .findAny()
                 .orElseThrow()
@@ -441,7 +516,8 @@ class DiagnoserTest {
         Address address = Address.v4(0x0a000001 + members.size(), 7946);
         String[] parts = name.split("-", -1);
         Instance instance = Instance.of(parts[0], name, address.host(), 80).withMetadata("zone", parts[1]);
-        balancers.put(name, new ArrayList<>());
+        callers.put(name, new ArrayList<>());
+        calls.put(name, new LocalCalls(callers.get(name)));
         set(NodeId.of(address, now, 0), MemberStatus.ALIVE, instance.withStatus(status));
     }
 
@@ -463,7 +539,7 @@ class DiagnoserTest {
             if (silent.contains(it.name())) {
                 survey.add(it, CallGraph.Gap.SILENT);
             } else {
-                byte[] report = new LocalCalls(balancers.get(it.name())).answer(survey.phase(), nanos());
+                byte[] report = calls.get(it.name()).answer(survey.phase(), nanos());
                 survey.add(
                         it,
                         new ReadOnlyRequest.Calls(survey.phase())

@@ -12,6 +12,7 @@ import io.gossipdiscovery.internal.calls.balancer.InstanceFault;
 import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import io.gossipdiscovery.internal.calls.metrics.CallReport.Callee;
 import io.gossipdiscovery.internal.calls.metrics.CallReport.Fault;
+import io.gossipdiscovery.internal.catalog.PlainCaller;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.common.TextSanitizer;
@@ -136,6 +137,19 @@ class LocalCallsTest {
                 .map(Callee::service)
                 .hasSizeLessThan(CallReport.MAX_SERVICES)
                 .startsWith("stock");
+    }
+
+    @Test
+    void uncountedServicesAreReportedWithinTheLimitAndTheActiveOnesFirst() {
+        List<PlainCaller> callers = new ArrayList<>(List.of(new PlainCaller("line\nbreak", true)));
+        IntStream.range(0, 100).forEach(it -> callers.add(new PlainCaller("s" + it, it == 99)));
+
+        CallReport report =
+                REQUEST.decodeResponse(new LocalCalls(callers).answer(0, now)).orElseThrow();
+
+        assertThat(report.uncounted()).hasSize(CallReport.MAX_SERVICES).startsWith("s99", "s0");
+        assertThat(report.services()).isEmpty();
+        assertThat(report.isTruncated()).isTrue();
     }
 
     private static CallCounts sum(Callee callee) {

@@ -8,14 +8,17 @@ import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
 import io.gossipdiscovery.internal.calls.metrics.CallGraph;
 import io.gossipdiscovery.internal.calls.metrics.CallGraph.Edge;
 import io.gossipdiscovery.internal.calls.metrics.CallGraph.Metrics;
+import io.gossipdiscovery.internal.calls.metrics.CallGraph.UncountedEdge;
 import io.gossipdiscovery.internal.report.Sentences;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -24,7 +27,7 @@ import picocli.CommandLine.Parameters;
         name = "calls",
         description = {
             "Lists which application calls which service, with the calls of the last minute.",
-            "Only calls through the load balancer of this library are known.",
+            "Only calls through the load balancer of this library are counted.",
             "The answer is no if most calls of an application to a service fail,",
             "except with --mermaid. A status such as 404 is a client error (4xx), not an error."
         })
@@ -55,8 +58,12 @@ final class CallsCommand extends ClusterCommand {
         if (graph == null) {
             return new Answer(true, calls, List.of()).with(calls, Set.of());
         }
+        List<String> called = Stream.concat(
+                        graph.edges().stream().map(Edge::service),
+                        graph.uncounted().stream().map(UncountedEdge::service))
+                .toList();
         if (!service.isEmpty()
-                && graph.edges().isEmpty()
+                && called.isEmpty()
                 && view.catalog().all(service).isEmpty()) {
             return Answer.unknown(
                             "No service is called " + service + ".",
@@ -67,12 +74,12 @@ final class CallsCommand extends ClusterCommand {
         if (isMermaid) {
             return new Answer(true, calls, mermaid(calls));
         }
-        List<String> text = new ArrayList<>(
-                graph.edges().isEmpty() ? List.of() : table(graph).text());
-        if (graph.edges().stream()
-                .noneMatch(it -> service.isEmpty() || it.service().equalsIgnoreCase(service))) {
+        List<String> text =
+                new ArrayList<>(called.isEmpty() ? List.of() : table(graph).text());
+        if (called.stream().noneMatch(it -> service.isEmpty() || it.equalsIgnoreCase(service))) {
             text.add("No caller with the starter since " + graph.since().truncatedTo(ChronoUnit.SECONDS) + ".");
         }
+        text.addAll(served(graph.uncounted(), Objects.requireNonNull(all.callGraph())));
         text.addAll(calls.faults());
         return new Answer(true, calls, text).with(calls, Set.of());
     }
@@ -92,7 +99,23 @@ final class CallsCommand extends ClusterCommand {
                     it.lastCall().truncatedTo(ChronoUnit.SECONDS),
                     it.failing() ? "failing" : "");
         }
+        for (UncountedEdge it : graph.uncounted()) {
+            table.add(it.caller(), it.members(), it.service(), "not counted", "", "", "", "", "");
+        }
         return table;
+    }
+
+    /** Returns a table of the requests that the targets of uncounted calls have served, if they have measured any. */
+    private static List<String> served(List<UncountedEdge> uncounted, CallGraph graph) {
+        Table table = ServicesCommand.metricsTable();
+        graph.services().stream()
+                .filter(it -> it.source() == CallGraph.Source.INSTANCES)
+                .filter(it -> uncounted.stream().map(UncountedEdge::service).anyMatch(it.service()::equalsIgnoreCase))
+                .forEach(it -> ServicesCommand.addRow(table, it.service(), it.lastMinute()));
+        return table.data().isEmpty()
+                ? List.of()
+                : Stream.concat(Stream.of("", "Served by the instances, for all callers:"), table.text().stream())
+                        .toList();
     }
 
     /** Returns the p95 latency, and the number of calls that are still waiting. */
@@ -107,6 +130,9 @@ final class CallsCommand extends ClusterCommand {
         for (Edge it : calls.edges()) {
             String arrow = it.failing() ? " -. failing .-> " : " --> ";
             lines.add("    " + node(it.caller(), ids) + arrow + node(it.service(), ids));
+        }
+        for (UncountedEdge it : calls.uncounted()) {
+            lines.add("    " + node(it.caller(), ids) + " -- not counted --> " + node(it.service(), ids));
         }
         calls.gaps().forEach(it -> lines.add("    %% " + it));
         return lines;

@@ -135,11 +135,16 @@ final class ServicesCommand extends ClusterCommand {
             ServiceMetrics it = measured.get(name);
             instance.put("sampled", graph.asked() < graph.members());
             if (it != null) {
+                instance.put("source", it.source());
                 instance.put("lastMinute", it.lastMinute());
                 instance.put("versions", it.versions());
             }
             if (listed.add(name)) {
-                addRow(table, name, it == null ? Metrics.NONE : it.lastMinute());
+                boolean isPartial = it != null && it.source() == CallGraph.Source.SOME_CALLERS;
+                addRow(
+                        table,
+                        isPartial ? name + " (some callers only)" : name,
+                        it == null ? Metrics.NONE : it.lastMinute());
                 if (it != null && it.versions().size() > 1) {
                     it.versions()
                             .forEach(version -> addRow(

@@ -8,6 +8,7 @@ import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.internal.calls.NamedBalancer;
 import io.gossipdiscovery.internal.calls.balancer.Balancer;
 import io.gossipdiscovery.internal.calls.balancer.Outcome;
+import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
@@ -150,6 +151,54 @@ class CallsCommandTest {
                 assertThat(result.code()).as(command).isZero();
             }
             assertThat(other.run("calls").out()).containsPattern("stock +200 +40 +0 +- +2");
+        }
+    }
+
+    @Test
+    void uncountedCallsAreListedWithOneHintAndFailNoCommand() {
+        try (TestCluster other = new TestCluster(KEY)) {
+            RunningNode shop = other.start("shop", "");
+            RunningNode orders = other.start("orders", "");
+            other.start("stock", "");
+            shop.diagnostics().add(new PlainCaller("orders"));
+            shop.diagnostics().add(new PlainCaller("stock"));
+            orders.diagnostics().servedRequests().window().addServed(200, System.nanoTime());
+            keepCalling(orders, "stock", Outcome.SUCCESS);
+
+            for (String command : List.of(
+                    "services",
+                    "services orders",
+                    "calls",
+                    "calls orders",
+                    "calls --all",
+                    "calls --mermaid",
+                    "explain orders")) {
+                Result result = other.run(command.split(" "));
+                assertThat(result.out())
+                        .as(command)
+                        .containsOnlyOnce("gossip.discovery.load-balancer.enabled=true")
+                        .doesNotContain("No caller", "may be missing");
+                assertThat(result.code()).as(command).isZero();
+            }
+            assertThat(other.run("calls", "shop").out())
+                    .containsPattern("shop +1 +orders +not counted\\R")
+                    .containsPattern("orders +[\\d.]+/s +0 %");
+            assertThat(other.run("services").out()).contains("stock (some callers only)");
+            assertThat(other.run("services", "--json").out()).contains("SOME_CALLERS");
+            assertThat(other.run("calls", "--json").out()).contains("\"uncounted\"", "\"shop\"");
+        }
+    }
+
+    /** Calls a service as Spring's own load balancer does, without counting. */
+    private record PlainCaller(String service) implements Caller {
+        @Override
+        public boolean isActive(long nowNanos) {
+            return true;
+        }
+
+        @Override
+        public boolean hasSucceededSince(Target target, long nanos) {
+            return false;
         }
     }
 

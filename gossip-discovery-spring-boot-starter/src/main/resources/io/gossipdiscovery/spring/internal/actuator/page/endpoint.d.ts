@@ -20,6 +20,7 @@ export interface CallGraph {
     since: Instant;
     edges: Edge[];
     services: ServiceMetrics[];
+    uncounted: UncountedEdge[];
 }
 
 export type Cause =
@@ -456,7 +457,8 @@ export interface SitesDescriptor {
 
 export type Source =
     | 'CALLERS'
-    | 'INSTANCES';
+    | 'INSTANCES'
+    | 'SOME_CALLERS';
 
 export type State =
     | 'LINKED'
@@ -494,4 +496,10 @@ export interface TerminationDescriptor {
     at: Instant;
     cause: Cause;
     evidence?: FailureEvidence;
+}
+
+export interface UncountedEdge {
+    caller: string;
+    service: string;
+    members: number;
 }

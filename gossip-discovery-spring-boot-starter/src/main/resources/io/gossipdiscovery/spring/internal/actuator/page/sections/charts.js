@@ -14,6 +14,8 @@ const TICK = 5 * MINUTE;
 /** A chart of shares reaches at least this high, so that a few failures look small. */
 const MIN_TOP_SHARE = 0.1;
 
+const SOURCES = { CALLERS: 'its callers', INSTANCES: 'its instances', SOME_CALLERS: 'only some of its callers' };
+
 /**
  * @param {Report} report
  * @param {string} service
@@ -37,6 +39,7 @@ export function drawCallsTo(report, service) {
                 <span>${p95Text(p95Millis)}</span>`}
             ${!calls && html`<span class="wide">${waiting ? 'none ended' : 'no request'} in the last minute</span>`}
             ${notes.length > 0 && html`<span class="wide">${notes.join(', ')}</span>`}
+            ${it.source === 'SOME_CALLERS' && html`<span class="wide">from some callers only</span>`}
             ${it.versions.length > 1 && it.versions.map(({ name, lastMinute }) => html`
                 <span class="of-version"><b>${name || 'no version'}</b> ${metricsText(lastMinute)}</span>`)}
         </div>`;
@@ -88,7 +91,7 @@ export function drawCharts(view, graph, instances) {
                 ${marks.map(({ at, shape }) => html`<span class="mark" style=${place(at)}>${drawShape(shape)}</span>`)}
             </div>
             <p class="soft">
-                Counted by its ${isServed ? 'instances' : 'callers'}.<br />
+                Counted by ${SOURCES[it.source]}.<br />
                 ${p95Millis > 0 && ` Estimated latency: p50 ${latencyText(p50Millis)}, p95 ${latencyText(p95Millis)}, p99 ${latencyText(p99Millis)}.`}
             </p>
             ${marks.slice(-3).map(({ at, shape, text }) => html`<p>${drawShape(shape)} ${clock(at)} ${text}</p>`)}

@@ -9,7 +9,7 @@ import { drawCharts, drawSeverity } from './charts.js';
 import { MAX_LINES } from './not-called.js';
 import { problemSentence } from './problems.js';
 
-/** @import { CallGraph, Edge } from '../endpoint.js' */
+/** @import { CallGraph, Edge, UncountedEdge } from '../endpoint.js' */
 /** @import { Instance, View } from '../types.js' */
 
 /** @param {View} view */
@@ -57,10 +57,11 @@ export function drawServicePanel(view) {
  */
 function drawPicture(view, graph, instances) {
     const { service, report, now } = view;
-    const callers = graph.edges.filter(it => isSameName(it.service, service));
+    const edges = [...graph.edges.toSorted((a, b) => Number(!a.failing) - Number(!b.failing)), ...graph.uncounted];
+    const callers = edges.filter(it => isSameName(it.service, service));
     // An application with several services calls under the name of its first one.
     const applications = [service, ...new Set(instances.flatMap(it => it.member.services.slice(0, 1)))];
-    const callees = graph.edges.filter(it => applications.some(name => isSameName(it.caller, name)));
+    const callees = edges.filter(it => applications.some(name => isSameName(it.caller, name)));
     const since = knownSince(graph, now);
     const running = instances.filter(it => it.state !== 'DEAD').length;
     return html`
@@ -85,17 +86,17 @@ function drawPicture(view, graph, instances) {
 }
 
 /**
- * Draws an arrow for each edge, the failing ones first.
- *
- * @param {Edge[]} edges
- * @param {(edge: Edge) => string} nameOf returns the end of the arrow that is not the shown service
+ * @param {(Edge | UncountedEdge)[]} edges
+ * @param {(edge: Edge | UncountedEdge) => string} nameOf returns the end of the arrow that is not the shown service
  * @param {View} view
  */
 function drawArrows(edges, nameOf, { report, now }) {
-    const sorted = edges.toSorted((a, b) => Number(!a.failing) - Number(!b.failing));
     return edges.length > 0 && html`
         <ul>
-            ${sorted.map(edge => {
+            ${edges.map(edge => {
+                if (!('lastMinute' in edge)) {
+                    return drawUncountedArrow(edge, nameOf(edge));
+                }
                 const [rate, failed] = edgeFigures(edge, now);
                 const color = edge.failing ? colorOf(report, edge.service) : '';
                 return html`
@@ -108,4 +109,18 @@ function drawArrows(edges, nameOf, { report, now }) {
                     </li>`;
             })}
         </ul>`;
+}
+
+/**
+ * @param {UncountedEdge} edge
+ * @param {string} name
+ */
+function drawUncountedArrow({ members }, name) {
+    return html`
+        <li key=${`uncounted ${name}`} data-service=${name}>
+            <button class="plain">${name}</button>
+            <span class="arrow"></span>
+            <small>not counted</small>
+            <small>${members > 1 && `from ${countOf(members, 'instance')}`}</small>
+        </li>`;
 }

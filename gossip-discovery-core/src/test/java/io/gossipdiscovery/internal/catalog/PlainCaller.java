@@ -1,0 +1,14 @@
+package io.gossipdiscovery.internal.catalog;
+
+/** Calls a service as Spring's own load balancer does, without counting. */
+public record PlainCaller(String service, boolean isActive) implements Caller {
+    @Override
+    public boolean isActive(long nowNanos) {
+        return isActive;
+    }
+
+    @Override
+    public boolean hasSucceededSince(Target target, long nanos) {
+        return false;
+    }
+}
