@@ -1,0 +1,66 @@
+package io.gossipdiscovery.system;
+
+import io.gossipdiscovery.internal.catalog.Caller;
+import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.catalog.Target;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Calls one service as the starter does by default: by round robin, without a retry, and without counting. */
+final class RoundRobinCaller implements Caller {
+    /** A service counts as called for this time after each call. */
+    static final Duration ACTIVE = Duration.ofSeconds(30);
+
+    private final NodeProcess process;
+    private final String service;
+    private final Router router = Router.create().withoutFailover();
+    private final Map<Target, Long> succeededNanos = new HashMap<>();
+    private @Nullable Long calledNanos;
+    private int position;
+
+    RoundRobinCaller(NodeProcess process, String service) {
+        this.process = process;
+        this.service = service;
+    }
+
+    /** Returns what {@code DiscoveryClient} would list, which is not a call. */
+    List<Program> list() {
+        return router.select(process.catalog(), service).instances().stream()
+                .map(it -> process.world.program(it.host()))
+                .toList();
+    }
+
+    /** Makes a call. Returns the program that has served it, or empty if the call has failed. */
+    Optional<Program> call() {
+        calledNanos = process.nanoTime();
+        List<Program> listed = list();
+        if (listed.isEmpty()) {
+            return Optional.empty();
+        }
+        Program chosen = listed.get(position++ % listed.size());
+        if (!process.world.serves(process.host, chosen)) {
+            return Optional.empty();
+        }
+        succeededNanos.put(Target.of(chosen.instance), process.nanoTime());
+        return Optional.of(chosen);
+    }
+
+    @Override
+    public String service() {
+        return service;
+    }
+
+    @Override
+    public boolean isActive(long nowNanos) {
+        return calledNanos != null && nowNanos - calledNanos < ACTIVE.toNanos();
+    }
+
+    @Override
+    public boolean hasSucceededSince(Target target, long nanos) {
+        return succeededNanos.getOrDefault(target, Long.MIN_VALUE) >= nanos;
+    }
+}
