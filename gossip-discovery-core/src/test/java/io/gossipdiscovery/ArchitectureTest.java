@@ -103,6 +103,15 @@ class ArchitectureTest {
     }
 
     @Test
+    void nothingWalksTheStackOrReadsAPrivateField() {
+        noClasses()
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(StackWalker.class, java.lang.reflect.Field.class)
+                .check(CLASSES);
+    }
+
+    @Test
     void theBalancerKnowsNoCatalog() {
         noClasses()
                 .that()

@@ -26,7 +26,13 @@ class ExtensionsTest {
                     .isNotEmpty()
                     .allSatisfy(file -> assertThat(file)
                             .content(StandardCharsets.UTF_8)
-                            .doesNotContain("io.gossipdiscovery.spring.internal", "io.netty"));
+                            .doesNotContain(
+                                    "io.gossipdiscovery.spring.internal",
+                                    "io.netty",
+                                    "StackWalker",
+                                    "getStackTrace",
+                                    "etAccessible",
+                                    "ReflectionUtils"));
         }
         assertThat(STARTER.resolve("pom.xml")).content().doesNotContain("gossip-discovery-" + module);
         // Otherwise, an application on Spring Boot 3 would get the starter for Spring Boot 4.

@@ -18,6 +18,7 @@ import io.gossipdiscovery.spring.internal.registration.GossipPauseHandler;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.spi.StatusOverride;
+import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.info.ConditionalOnEnabledInfoContributor;
@@ -67,7 +68,11 @@ public final class GossipActuatorAutoConfiguration {
             ObjectProvider<ServiceBalancers> balancers,
             MissingServiceTracker called) {
         return new GossipEndpoint(
-                node, registry.getIfAvailable(), balancers.getIfAvailable(() -> new ServiceBalancers(routing)), called);
+                node,
+                registry.getIfAvailable(),
+                routing.router(),
+                Optional.ofNullable(balancers.getIfAvailable()),
+                called);
     }
 
     @Bean("gossip.calledServices")

@@ -74,7 +74,7 @@ public final class GossipCalledServiceConfiguration {
             return () -> meters.bindCallable(
                     serviceOf(environment),
                     client,
-                    () -> balancer.isPresent() && balancer.get().usesFallback(),
+                    listed -> balancer.isPresent() ? balancer.get().countCallable(listed) : listed.size(),
                     registry);
         }
     }

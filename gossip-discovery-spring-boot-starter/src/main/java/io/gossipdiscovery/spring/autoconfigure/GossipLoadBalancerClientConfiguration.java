@@ -35,7 +35,7 @@ public final class GossipLoadBalancerClientConfiguration {
         return new LoadBalancerPostProcessor(context);
     }
 
-    @Bean("gossip.serviceCaller")
+    @Bean("gossip.serviceBalancer")
     ServiceBalancer gossipServiceBalancer(
             Environment environment,
             ServiceBalancers balancers,

@@ -37,7 +37,6 @@ import reactor.core.publisher.Flux;
 public final class GossipReactiveLoadBalancerAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(LoadBalancerClientFactory.class)
     static class Client {
         @Bean("gossip.webClientFilter")
         @ConditionalOnProperty(

@@ -72,7 +72,12 @@ class CommandLineGuideIT extends GuideWalkthrough {
                 }
                 """;
         ExampleCode.application("", endpoint)
-                .build(network, "shop.jar", Set.of(STARTER), "spring.application.name: shop");
+                .build(
+                        network,
+                        "shop.jar",
+                        Set.of(STARTER),
+                        "spring.application.name: shop",
+                        "gossip.discovery.load-balancer.enabled: true");
         Machine laptop = on("10.0.0.1");
         laptop.start("java -jar shop.jar");
         startService(laptop, "orders", 8081);

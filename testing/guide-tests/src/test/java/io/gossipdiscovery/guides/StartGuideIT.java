@@ -27,7 +27,7 @@ class StartGuideIT extends GuideWalkthrough {
         laptop.run(page.block("curl"));
 
         servers.get(0).kill();
-        laptop.run(page.block("curl"));
         servers.get(2).awaitOutput("orders at 127.0.0.1:8081 was declared dead");
+        laptop.run(page.block("curl"));
     }
 }

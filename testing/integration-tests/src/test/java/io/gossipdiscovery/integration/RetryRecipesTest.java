@@ -36,6 +36,9 @@ class RetryRecipesTest {
     /** Without the property, Spring retries the calls of blocking clients, because spring-retry is present. */
     private final Callers callers = new Callers(Http.LIMIT, READ_TIMEOUT, "spring.cloud.loadbalancer.retry.enabled");
 
+    /** Stays open until the end, because closing an application stops Reactor Netty's global threads. */
+    private final Callers retrying = new Callers("spring.cloud.loadbalancer.retry.enabled=true");
+
     private final ConfigurableApplicationContext application =
             callers.byName.get("RestTemplate").application();
     private final WebClient webClient = application
@@ -81,6 +84,7 @@ class RetryRecipesTest {
     @AfterAll
     void close() {
         callers.close();
+        retrying.close();
     }
 
     static Stream<String> clients() {
@@ -121,13 +125,6 @@ class RetryRecipesTest {
     void aGetIsTriedTwiceAndAPostOnce(String client) {
         breakBothInstances(callers);
 
-        try {
-            System.out.println("DBG " + client
-                    + callers.byName.get(client).send().send("stock", "PUT", "") + faulty.arrivals + healthy.arrivals);
-            faulty.arrivals.clear();
-            healthy.arrivals.clear();
-        } catch (Exception e) {
-        }
         assertThat(succeeds(client, "POST")).isFalse();
         assertThat(faulty.arrivals.size() + healthy.arrivals.size()).isOne();
         callers.takeAttempts();
@@ -180,13 +177,12 @@ class RetryRecipesTest {
 
     @Test
     void springsRetryForWebClientRepeatsAPost() {
-        try (Callers retrying = new Callers("spring.cloud.loadbalancer.retry.enabled=true")) {
-            breakBothInstances(retrying);
 
-            retrying.byName.get("WebClient on Reactor").succeeds("http", "POST", "");
+        breakBothInstances(retrying);
 
-            assertThat(faulty.arrivals.size() + healthy.arrivals.size()).isEqualTo(2);
-        }
+        retrying.byName.get("WebClient on Reactor").succeeds("http", "POST", "");
+
+        assertThat(faulty.arrivals.size() + healthy.arrivals.size()).isEqualTo(2);
     }
 
     private void breakBothInstances(Callers of) {

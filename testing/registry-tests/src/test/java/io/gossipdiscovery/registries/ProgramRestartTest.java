@@ -151,7 +151,6 @@ class ProgramRestartTest {
         return process;
     }
 
-    /** A POST gets no retry, so it shows each failure. */
     private void callOften(RestClient orders, boolean isPost) {
         Runnable call = () -> {
             try {

@@ -17,10 +17,7 @@ final class CallTest implements AutoCloseable {
     /** Longer than the time in which the caller reaches its full rate. */
     private static final Duration WARM_UP = Duration.ofSeconds(20);
 
-    /**
-     * Two attempts take at most 6 s: each fails after 1 s without a connection or 2 s without an
-     * answer.
-     */
+    /** Longer than any call, which fails after 1 s without a connection or 2 s without an answer. */
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(7);
 
     /** If less than this part of the due calls is reported, the result means nothing. */

@@ -21,7 +21,7 @@ import org.springframework.cloud.client.ServiceInstance;
  */
 final class MergedListCache {
     /**
-     * The maximum delay before a failed lookup in the other registry, such as Eureka, is retried.
+     * The delay before a failed lookup in the other registry, such as Eureka, is retried.
      */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -101,7 +101,7 @@ final class MergedListCache {
         kept.put(
                 service,
                 theirs.isEmpty() && last != null && last.isRecent(now)
-                        ? new Answer(theirs, last.listedNanos, retryTime(now))
+                        ? new Answer(theirs, last.listedNanos, now + Math.min(keptNanos, RETRY_NANOS))
                         : new Answer(theirs, theirs.isEmpty() ? now - STALE_NANOS : now, now + keptNanos));
     }
 
@@ -114,13 +114,9 @@ final class MergedListCache {
         long now = System.nanoTime();
         Answer last = kept.get(service);
         Answer next = last != null && last.isRecent(now)
-                ? new Answer(last.instances, last.listedNanos, retryTime(now))
-                : new Answer(null, now - STALE_NANOS, retryTime(now));
+                ? new Answer(last.instances, last.listedNanos, now + RETRY_NANOS)
+                : new Answer(null, now - STALE_NANOS, now + RETRY_NANOS);
         kept.put(service, next);
-    }
-
-    private long retryTime(long nowNanos) {
-        return nowNanos + Math.min(keptNanos, RETRY_NANOS);
     }
 
     /**

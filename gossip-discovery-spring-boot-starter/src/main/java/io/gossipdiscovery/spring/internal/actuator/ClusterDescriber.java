@@ -19,8 +19,6 @@ import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.MemberDescr
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.RegistrarDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ExplanationDescriptor.CallDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.RoutingDecisions.Decision;
-import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
-import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker.Tries;
 import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import java.time.Instant;
@@ -60,15 +58,12 @@ final class ClusterDescriber {
     private final Map<String, List<TerminatedInstance>> terminated = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
     ClusterDescriber(
-            RunningNode running,
-            @Nullable GossipServiceRegistry registry,
-            ServiceBalancers balancers,
-            MissingServiceTracker called) {
+            RunningNode running, @Nullable GossipServiceRegistry registry, Function<Catalog, RoutingDecisions> decide) {
         this.running = running;
         this.registry = registry;
         members = running.members();
         members.forEach(it -> membersById.put(it.id(), it));
-        decisions = new RoutingDecisions(running.catalog(), balancers, called);
+        decisions = decide.apply(running.catalog());
         // An instance is recorded as stopped before it leaves the catalog. In this order, one that
         // stops right now is therefore in at least one of the two.
         for (TerminatedInstance it : running.diagnostics().terminatedInstances()) {

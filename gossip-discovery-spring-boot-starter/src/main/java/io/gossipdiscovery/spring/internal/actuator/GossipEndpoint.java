@@ -1,8 +1,10 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
+import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.calls.diagnosis.Diagnosis;
 import io.gossipdiscovery.internal.calls.metrics.CallGraph;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.answers.PrometheusTargets;
 import io.gossipdiscovery.internal.report.answers.SettingsComparison;
@@ -20,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -36,24 +39,23 @@ public final class GossipEndpoint {
 
     private final NodeLifecycle node;
     private final @Nullable GossipServiceRegistry registry;
-    private final ServiceBalancers balancers;
-    private final MissingServiceTracker called;
+    private final Function<Catalog, RoutingDecisions> decisions;
 
     /**
      * Creates the actuator endpoint that reports on the given node.
      *
      * @param registry supplies the instance statuses that an operator set manually; may be null
-     * @param balancers says which instances this application calls
+     * @param balancers empty unless the starter's load balancer is on
      */
     public GossipEndpoint(
             NodeLifecycle node,
             @Nullable GossipServiceRegistry registry,
-            ServiceBalancers balancers,
+            Router router,
+            Optional<ServiceBalancers> balancers,
             MissingServiceTracker called) {
         this.node = node;
         this.registry = registry;
-        this.balancers = balancers;
-        this.called = called;
+        decisions = catalog -> new RoutingDecisions(catalog, router, balancers, called);
     }
 
     /** Returns the HTML page that shows the services, members and recent events of the cluster. */
@@ -197,6 +199,6 @@ public final class GossipEndpoint {
     }
 
     private ClusterDescriber describer(RunningNode running) {
-        return new ClusterDescriber(running, registry, balancers, called);
+        return new ClusterDescriber(running, registry, decisions);
     }
 }

@@ -30,10 +30,11 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BooleanSupplier;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.context.ApplicationListener;
@@ -173,15 +174,16 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     /**
      * Adds the gauge of a called service's instances.
      *
-     * @param usesFallback whether the fallback has answered the latest call. It then counts as an instance
+     * @param count returns how many instances the load balancer can call, given the listed ones
      */
     public synchronized void bindCallable(
-            String service, DiscoveryClient client, BooleanSupplier usesFallback, MeterRegistry registry) {
+            String service,
+            DiscoveryClient client,
+            ToLongFunction<List<ServiceInstance>> count,
+            MeterRegistry registry) {
         tagsOf(service)
                 .filter(it -> registry.find(CALLABLE).tags(it).gauge() == null)
-                .ifPresent(it -> Gauge.builder(
-                                CALLABLE,
-                                () -> Math.max(countCallable(service, client), usesFallback.getAsBoolean() ? 1 : 0))
+                .ifPresent(it -> Gauge.builder(CALLABLE, () -> count.applyAsLong(listed(service, client)))
                         .tags(it)
                         .description(
                                 "Instances that this application can call without failover, for each service it has called")
@@ -320,15 +322,15 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
     }
 
     /**
-     * Counts the callable instances of a service. Instances of other sites count only if the name
+     * Returns the listed instances of a service. Instances of other sites count only if the name
      * has a site suffix, so that a failover does not hide a local outage.
      */
-    private static long countCallable(String service, DiscoveryClient client) {
+    private static List<ServiceInstance> listed(String service, DiscoveryClient client) {
         boolean namesSite = ServiceName.parse(service).site().isPresent();
         return client.getInstances(service).stream()
                 .filter(it -> namesSite || !ServiceInstances.isRemote(it))
                 .filter(it -> it.getPort() != 0)
-                .count();
+                .toList();
     }
 
     private static long count(RunningNode running, MemberStatus status) {

@@ -41,7 +41,8 @@ final class RoutingDecisions {
     final Catalog catalog;
     private final Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
     private final long nowNanos = System.nanoTime();
-    private final ServiceBalancers balancers;
+    private final Router router;
+    private final Optional<ServiceBalancers> balancers;
     private final Router withoutFailover;
     private final Map<String, Tries> tries = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, Selection> selections = new HashMap<>();
@@ -92,10 +93,12 @@ final class RoutingDecisions {
         }
     }
 
-    RoutingDecisions(Catalog catalog, ServiceBalancers balancers, MissingServiceTracker called) {
+    RoutingDecisions(
+            Catalog catalog, Router router, Optional<ServiceBalancers> balancers, MissingServiceTracker called) {
         this.catalog = catalog;
         this.balancers = balancers;
-        withoutFailover = balancers.router().withoutFailover();
+        this.router = router;
+        withoutFailover = router.withoutFailover();
         called.list(now).forEach(it -> tries.put(it.service(), it));
         catalog.services().forEach(this::include);
     }
@@ -103,8 +106,9 @@ final class RoutingDecisions {
     /** Adds the decisions about a service. Those of this site are there from the start. */
     void include(String service) {
         Selection selection = selection(service);
-        Optional<Snapshot> calls =
-                balancers.balancer(service).map(it -> it.balancer().snapshot(nowNanos));
+        Optional<Snapshot> calls = balancers
+                .flatMap(it -> it.balancer(service))
+                .map(it -> it.balancer().snapshot(nowNanos));
         Set<Target> seen = new HashSet<>();
         BiConsumer<CatalogEntry, @Nullable InstanceState> add = (entry, reason) -> {
             Target target = Target.of(entry.instance());
@@ -131,7 +135,9 @@ final class RoutingDecisions {
                 service,
                 name -> isInOtherRegistry
                         ? withoutFailover.select(catalog, name)
-                        : balancers.select(catalog, name, nowNanos));
+                        : balancers
+                                .map(it -> it.select(catalog, name, nowNanos))
+                                .orElseGet(() -> router.select(catalog, name)));
     }
 
     /** Returns empty if the catalog does not have the instance. */

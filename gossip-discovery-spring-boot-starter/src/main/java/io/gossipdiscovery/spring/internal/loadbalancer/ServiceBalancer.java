@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -44,13 +45,13 @@ public final class ServiceBalancer {
     private volatile boolean usesFallback;
 
     /** The number of ejections that a check has confirmed. */
-    public final LongAdder ejections = new LongAdder();
+    final LongAdder ejections = new LongAdder();
 
     /** The number of times that an instance was chosen after a failed attempt. */
     public final LongAdder retries = new LongAdder();
 
     /** The number of calls that were sent to the fallback. */
-    public final LongAdder fallbackCalls = new LongAdder();
+    final LongAdder fallbackCalls = new LongAdder();
 
     /** Where the candidates came from. They are not rebuilt while this stays equal. */
     private volatile Source source = new Gossip(null);
@@ -98,7 +99,7 @@ public final class ServiceBalancer {
      * Returns whether the instance at this address is registered without TLS, although other
      * instances of the service use TLS. This happens while a service is switching to TLS.
      */
-    public synchronized boolean isPlaintextAmongTls(Target address) {
+    synchronized boolean isPlaintextAmongTls(Target address) {
         List<ServiceInstance> all = candidates.stream().map(Candidate::instance).toList();
         return all.stream().anyMatch(ServiceInstance::isSecure)
                 && all.stream()
@@ -107,7 +108,7 @@ public final class ServiceBalancer {
     }
 
     /** Makes the load balancer prefer the instances of a zone. */
-    public synchronized void preferZone(@Nullable String zone) {
+    synchronized void preferZone(@Nullable String zone) {
         this.zone = zone;
         update(candidates, source);
     }
@@ -192,7 +193,7 @@ public final class ServiceBalancer {
     }
 
     /** Records whether a check could connect, which decides the priority of the fallback. */
-    public synchronized void checked(Target target, boolean connects) {
+    synchronized void checked(Target target, boolean connects) {
         if (fallback != null
                 && fallback.connects != connects
                 && target.equals(ServiceInstances.targetOf(fallback.instance))) {
@@ -215,20 +216,24 @@ public final class ServiceBalancer {
     }
 
     /** Records the instance that has answered a call, or null if none has. */
-    public void answeredBy(@Nullable ServiceInstance instance) {
+    void answeredBy(@Nullable ServiceInstance instance) {
         usesFallback = isFallback(instance);
     }
 
-    /** Returns whether the fallback has answered the latest call. */
-    public boolean usesFallback() {
-        return usesFallback;
+    /** Counts the listed instances that are not ejected. The fallback counts if it has answered the latest call. */
+    public long countCallable(List<ServiceInstance> listed) {
+        Set<Target> ejected = balancer.snapshot(System.nanoTime()).ejections().keySet();
+        long connectable = listed.stream()
+                .filter(it -> !ejected.contains(ServiceInstances.targetOf(it)))
+                .count();
+        return Math.max(connectable, usesFallback ? 1 : 0);
     }
 
     /**
      * Returns whether calls go to the fallback although gossip has known instances of the service.
      * Takes no lock, because the node's event loop asks.
      */
-    public boolean hasFallenBack() {
+    boolean hasFallenBack() {
         return usesFallback && fallback != null && fallback.hasKnownInstances();
     }
 
@@ -263,7 +268,7 @@ public final class ServiceBalancer {
     }
 
     /** Updates the instances if they came from gossip, and returns whether they did. */
-    public boolean followGossip(Catalog catalog) {
+    boolean followGossip(Catalog catalog) {
         boolean isGossip = source instanceof Gossip;
         if (isGossip) {
             useGossip(catalog);

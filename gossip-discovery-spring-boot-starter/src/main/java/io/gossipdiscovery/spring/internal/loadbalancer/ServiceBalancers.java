@@ -2,7 +2,6 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Selection;
-import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.report.history.TerminatedInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
@@ -23,11 +22,6 @@ public final class ServiceBalancers {
 
     public ServiceBalancers(ApplicationRouting routing) {
         this.routing = routing;
-    }
-
-    /** Returns the router from which the balancers get their instances. */
-    public Router router() {
-        return routing.router();
     }
 
     /** Creates the load balancing state of a service, and makes it visible to the actuator. */

@@ -77,7 +77,7 @@ class SitesTest {
         }));
         assertThatThrownBy(() -> Applications.call(shop, "ledger--us"));
         assertThat(get("gossip") + get("health")).doesNotContain("\"site");
-        assertThat(MetersTest.get(shop, "prometheus")).doesNotContain("gossip_site", "gossip_failover");
+        assertThat(MetersTest.get(shop, "prometheus")).doesNotContain("gossip_site");
 
         importsAreNoInstancesOfThisSite();
         awaitEvents("us LINKED");
@@ -168,7 +168,7 @@ class SitesTest {
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(MetersTest.get(shop, "prometheus"))
                         .contains("gossip_members")
-                        .doesNotContain("gossip_site", "gossip_failover"));
+                        .doesNotContain("gossip_site"));
         awaitEvents("us gone");
     }
 
