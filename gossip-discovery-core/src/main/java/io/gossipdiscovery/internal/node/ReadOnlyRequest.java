@@ -300,7 +300,7 @@ public sealed interface ReadOnlyRequest<R> {
                     response.orElse(null),
                     CanaryCheck.Result.NOT_ASKED,
                     it -> new CanaryCheck.Result(
-                            codec.flag(it.passed()),
+                            codec.constant(it.verdict(), CanaryCheck.Verdict.UNDECIDED),
                             codec.text(it.message(), MAX_RESPONSE_BYTES),
                             it.canary().readOrWrite(codec),
                             it.others().readOrWrite(codec))));

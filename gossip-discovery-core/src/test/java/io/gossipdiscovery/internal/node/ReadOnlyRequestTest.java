@@ -189,8 +189,8 @@ class ReadOnlyRequestTest {
         var metrics = new CallGraph.Metrics(9, 8, 7, 6, 5, 4, 3, 2, 1);
         assertFormat(
                 new ReadOnlyRequest.Canary(new CanaryCheck("s", "v", 5)),
-                Optional.of(new CanaryCheck.Result(true, "m", metrics, metrics)),
-                more -> "0101016d" + "090807060504030201".repeat(2) + more);
+                Optional.of(new CanaryCheck.Result(CanaryCheck.Verdict.REJECTED, "m", metrics, metrics)),
+                more -> "0102016d" + "090807060504030201".repeat(2) + more);
     }
 
     @Test

@@ -35,7 +35,7 @@ class ReleaseGuideIT extends GuideWalkthrough {
         machine.check(page.block("gossip wait"));
         assertThat(machine.attempt("gossip canary orders --version 1.5 --timeout 0")
                         .output())
-                .contains("Failed", "has reported no request");
+                .contains("Undecided", "has reported no request");
 
         Server shop = machine.startApplication("shop", Set.of(STARTER), text("eager-load"), "calls: orders");
         machine.run(page.block("gossip canary"));

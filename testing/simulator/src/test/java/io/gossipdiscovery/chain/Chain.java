@@ -37,6 +37,9 @@ final class Chain {
     /** False for the control, which balances by round robin. */
     boolean isAdaptive = true;
 
+    /** False if the applications report only whom they call, as with Spring's own load balancer. */
+    boolean countsCalls = true;
+
     /** The requests per second that the first application gets from outside. */
     double rate = 10;
 
@@ -58,6 +61,10 @@ final class Chain {
 
     Replica start(String application, String version) {
         int next = applications.indexOf(application) + 1;
+        return start(application, version, next < applications.size() ? applications.get(next) : "");
+    }
+
+    Replica start(String application, String version, String callee) {
         Address address = Address.v4(0x0a000001 + replicas.size(), 7946);
         Instance instance = Instance.of(application, application + "-" + replicas.size(), address.host(), 80)
                 .withVersion(version);
@@ -66,7 +73,7 @@ final class Chain {
                 MemberStatus.ALIVE,
                 1,
                 Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(instance))));
-        Replica started = new Replica(this, member, next < applications.size() ? applications.get(next) : "");
+        Replica started = new Replica(this, member, callee);
         replicas.add(started);
         keeper.update(members(), nanos());
         replicas.stream()

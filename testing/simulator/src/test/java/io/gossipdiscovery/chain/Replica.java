@@ -7,6 +7,7 @@ import io.gossipdiscovery.internal.calls.balancer.CallWindow;
 import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import io.gossipdiscovery.internal.calls.metrics.LocalCalls;
 import io.gossipdiscovery.internal.calls.metrics.ServedRequests.Failure;
+import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -41,6 +42,20 @@ final class Replica {
     /** Whether its calls fail before they reach the next application. */
     boolean hasWrongProxy;
 
+    /** Whether it answers successfully although its own call has failed. */
+    boolean hasFallback;
+
+    /** Whether its callers fail on its successful answers. */
+    boolean hasBrokenBody;
+
+    /** The HTTP method of its calls. */
+    String callMethod = "GET";
+
+    boolean failsPosts;
+
+    /** Without a free thread, a request is neither counted nor answered. */
+    int freeThreads = Integer.MAX_VALUE;
+
     /** The time for which its first request loads classes, while the others wait. */
     double loadingSeconds;
 
@@ -54,6 +69,18 @@ final class Replica {
     private final Chain chain;
     private final Balancer<Replica> balancer;
 
+    private record UncountedCaller(String service) implements Caller {
+        @Override
+        public boolean isActive(long nowNanos) {
+            return true;
+        }
+
+        @Override
+        public boolean hasSucceededSince(Target target, long nanos) {
+            return false;
+        }
+    }
+
     Replica(Chain chain, Member member, String callee) {
         this.chain = chain;
         this.member = member;
@@ -62,7 +89,7 @@ final class Replica {
         balancer = new Balancer<>(
                 it -> Target.of(it.instance), chain.random.split()::nextDouble, Duration.ZERO, chain.isAdaptive);
         balancers.add(new NamedBalancer(callee, balancer));
-        calls = new LocalCalls(balancers);
+        calls = new LocalCalls(chain.countsCalls ? balancers : List.of(new UncountedCaller(callee)));
     }
 
     void setCandidates(List<Replica> all) {
@@ -71,23 +98,32 @@ final class Replica {
     }
 
     void serve(IntConsumer reply) {
+        serve("GET", reply);
+    }
+
+    private void serve(String method, IntConsumer reply) {
+        if (freeThreads == 0) {
+            return;
+        }
+        freeThreads--;
         long start = chain.nanos();
         CallWindow window = calls.served().window();
         CallWindow.Second second = window.startTiming(start);
         IntConsumer done = status -> {
+            freeThreads++;
             window.stopTiming(second, chain.nanos() - start);
             window.addServed(status, chain.nanos());
             if (status >= 400) {
-                calls.served().remember(new Failure("GET", "/{id}", status, exception), chain.nanos());
+                calls.served().remember(new Failure(method, "/{id}", status, exception), chain.nanos());
             }
             reply.accept(status);
         };
         chain.in(work(), () -> {
-            int status = ownStatus();
+            int status = failsPosts && method.equals("POST") ? 500 : ownStatus();
             if (status != 200 || callee.isEmpty()) {
                 done.accept(status);
             } else {
-                call(it -> done.accept(it == 200 || it == 404 ? 200 : 500));
+                call(it -> done.accept(it == 200 || it == 404 || hasFallback ? 200 : 500));
             }
         });
     }
@@ -116,12 +152,12 @@ final class Replica {
         IntConsumer done = status -> {
             failedCalls += status >= 500 ? 1 : 0;
             call.end(Outcome.ofHttpStatus(status), chain.nanos());
-            reply.accept(status);
+            reply.accept(status == 200 && call.instance().hasBrokenBody ? 500 : status);
         };
         if (hasWrongProxy) {
             chain.in(0.002, () -> done.accept(502));
         } else {
-            call.instance().serve(done);
+            call.instance().serve(callMethod, done);
         }
     }
 }

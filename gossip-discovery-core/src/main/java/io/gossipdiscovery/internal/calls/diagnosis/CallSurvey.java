@@ -173,19 +173,27 @@ public final class CallSurvey {
      */
     public CanaryCheck.Result evaluate(CanaryCheck check, List<TerminatedInstance> crashes) {
         List<Served> served = new ArrayList<>();
+        List<Called> called = new ArrayList<>();
         List<FaultyInstance> avoided = new ArrayList<>();
+        Set<String> callers = new TreeSet<>(CASE_INSENSITIVE_ORDER);
+        callers.addAll(uncounted.getOrDefault(check.service(), List.of()));
         for (MemberCounts counts : reports) {
             if (counts instanceof Served it) {
                 served.add(it);
-            } else if (counts instanceof Called it && it.service().equalsIgnoreCase(check.service())) {
-                faults(it.callee()).forEach(avoided::add);
+            } else if (counts instanceof Called it) {
+                called.add(it);
+                if (it.service().equalsIgnoreCase(check.service())) {
+                    callers.add(it.application());
+                    faults(it.callee()).forEach(avoided::add);
+                }
             }
         }
         List<String> silent = unanswered()
                 .filter(it -> it.status().isLive())
                 .map(Member::name)
                 .toList();
-        return check.evaluate(new CanaryCheck.Evidence(catalog, served, avoided, silent, crashes, now));
+        return check.evaluate(
+                new CanaryCheck.Evidence(catalog, served, called, callers, avoided, silent, crashes, now));
     }
 
     /** A service with a problem shows the counts that the problem states, so that the two agree. */

@@ -4,6 +4,7 @@ import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
 import io.gossipdiscovery.internal.calls.diagnosis.CanaryCheck;
+import io.gossipdiscovery.internal.calls.diagnosis.CanaryCheck.Verdict;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.internal.node.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.SharedResult;
@@ -20,10 +21,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "canary",
         description = {
-            "Waits until a new version has proved itself beside the running ones.",
-            "The answer is yes once it has served enough requests for a minute, if its error rate,",
-            "client errors and latency are not clearly worse, and no caller avoids it for errors.",
-            "Without traffic, or without another version to compare with, the answer is no."
+            "Experimental: compares a new version with the running ones.",
+            "It passes (exit code 0) after about two minutes with enough requests, if it does no worse.",
+            "It is rejected (1) as soon as its requests, its own calls or its callers show clear harm.",
+            "Otherwise, for example without traffic, it is undecided (3) at the timeout."
         })
 final class CanaryCommand extends ClusterCommand {
     /** Progress is printed for every fifth look, which is about every ten seconds. */
@@ -43,14 +44,14 @@ final class CanaryCommand extends ClusterCommand {
             names = "--requests",
             paramLabel = "N",
             defaultValue = "100",
-            description = "Requests that it must serve. More find smaller regressions. Default: 100")
+            description = "Successful requests that it must serve. More find smaller regressions. Default: 100")
     private int requests;
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
             defaultValue = "300",
-            description = "The answer is no after this time. Default: 300")
+            description = "The result is undecided after this time. Default: 300")
     private int timeout;
 
     @Override
@@ -69,7 +70,7 @@ final class CanaryCommand extends ClusterCommand {
             String progress;
             try {
                 CanaryCheck.Result result = cluster.survey(cluster.view(Optional.of(service)), request);
-                if (result.passed() || seconds >= timeout) {
+                if (result.verdict() != Verdict.UNDECIDED || seconds >= timeout) {
                     return answer(result);
                 }
                 progress = "%d requests, %d errors. %s"
@@ -95,7 +96,13 @@ final class CanaryCommand extends ClusterCommand {
         ServicesCommand.addRow(table, service + " " + version, result.canary());
         ServicesCommand.addRow(table, "other versions", result.others());
         List<String> text = new ArrayList<>(table.text());
-        text.add((result.passed() ? "Passed: " : "Failed: ") + result.message());
-        return new Answer(result.passed(), result, text);
+        Verdict verdict = result.verdict();
+        String label = switch (verdict) {
+            case PASSED -> "Passed: ";
+            case REJECTED -> "Rejected: ";
+            case UNDECIDED -> "Undecided: ";
+        };
+        text.add(label + result.message());
+        return new Answer(verdict != Verdict.REJECTED, verdict != Verdict.UNDECIDED, result, text);
     }
 }

@@ -43,9 +43,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:yes: the fact holds, or the list is complete",
-            "1:no, or not before the timeout",
+            "1:no, or wait has timed out",
             "2:wrong usage",
-            "3:unknown: no node answered, or no member of some application did"
+            "3:unknown: answers of nodes are missing, or a canary is undecided"
         },
         footer = {
             "",

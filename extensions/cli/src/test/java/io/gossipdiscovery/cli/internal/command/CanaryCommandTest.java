@@ -34,49 +34,70 @@ class CanaryCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        90 | 5 | 200 |  200 | Passed: orders 1.5 does no worse
-        90 | 5 | 500 |   20 | higher error rate than the other versions. Mostly GET /a: 500.
-        90 | 5 | 404 |   20 | more client errors than the other versions. Mostly GET /a: 404.
-        90 | 5 | 302 |   20 | more redirects
-        90 | 5 | 200 |  300 | a higher latency
-        90 | 1 | 200 |   20 | 90 of the 100 requests
-         2 | 99 | 200 |  20 | for less than a minute
-         0 | 0 | 200 |   20 | Send traffic
+        125 |  5 | 200 | 200 | 0 | Its own calls were not checked, because it has counted none. Its callers were not
+         10 |  5 | 500 |  20 | 1 | Mostly GET /a: 500.
+        125 |  5 | 404 |  20 | 1 | Rejected: orders 1.5 has more client errors than the other versions: 625 of 625
+        125 |  5 | 302 |  20 | 1 | more redirects
+        125 |  5 | 200 | 300 | 3 | Undecided: orders 1.5 has a higher latency
+          2 | 99 | 200 |  20 | 3 | has not served requests for long enough
+          0 |  0 | 200 |  20 | 3 | Send traffic
         """)
-    void onlyEvidenceLetsAVersionPass(int seconds, int perSecond, int status, int millis, String message) {
-        serve(cluster.start("orders", "1.4"), 90, 5, 200, 20);
+    void onlyEvidenceLetsAVersionPass(int seconds, int perSecond, int status, int millis, int code, String message) {
+        serve(cluster.start("orders", "1.4"), 125, 5, 200, 20);
         serve(cluster.start("orders", "1.5"), seconds, perSecond, status, millis);
 
         Result result = check("orders", "1.5");
 
         assertThat(result.out()).contains(message).containsPattern("other versions +[\\d.]+/s +0 %");
-        assertThat(result.code()).isEqualTo(message.startsWith("Passed") ? 0 : 1);
+        assertThat(result.code()).isEqualTo(code);
+    }
+
+    @Test
+    void clientErrorsAreNoSuccesses() {
+        serve(cluster.start("orders", "1.4"), 125, 5, 401, 20);
+        serve(cluster.start("orders", "1.5"), 125, 5, 401, 20);
+
+        assertThat(check("orders", "1.5").out()).contains("Undecided", "0 of the 100 successful requests");
+    }
+
+    @Test
+    void earlierHarmEndsTheCommandAtItsFirstLook() {
+        serve(cluster.start("orders", "1.4"), 125, 5, 200, 20);
+        RunningNode canary = cluster.start("orders", "1.5");
+        IntStream.range(0, 100)
+                .forEach(any -> canary.diagnostics().servedRequests().window().addServed(500, ago(120)));
+        serve(canary, 100, 5, 200, 20);
+
+        Result result = cluster.run("canary", "orders", "--version=1.5");
+
+        assertThat(result.out()).contains("Rejected: orders 1.5 has more errors");
+        assertThat(result.err()).isEmpty();
     }
 
     @Test
     void aMissingVersionOrAnswerIsExplained() {
-        serve(cluster.start("orders", "1.5"), 90, 5, 200, 20);
-        assertThat(check("order", "1.5").out()).contains("Failed", "Did you mean orders?");
-        assertThat(check("orders", "2").out()).contains("Failed", "only of '1.5'");
-        assertThat(check("orders", "1.5").out()).contains("Failed", "no other version");
+        serve(cluster.start("orders", "1.5"), 125, 5, 200, 20);
+        assertThat(check("order", "1.5").out()).contains("Undecided", "Did you mean orders?");
+        assertThat(check("orders", "2").out()).contains("Undecided", "only of '1.5'");
+        assertThat(check("orders", "1.5").out()).contains("Undecided", "no other version");
         assertThat(check("orders", "").code()).isEqualTo(2);
 
-        serve(cluster.start("orders", "2.0"), 90, 5, 200, 20);
+        serve(cluster.start("orders", "2.0"), 125, 5, 200, 20);
         RunningNode mute = cluster.start("orders", "2.0");
-        serve(mute, 90, 5, 200, 20);
+        serve(mute, 125, 5, 200, 20);
         mute.messaging().respond("gossip-discovery.calls", query -> new byte[0]);
-        assertThat(check("orders", "2.0").out()).contains("Failed: No answer has come from orders-3");
+        assertThat(check("orders", "2.0").out()).contains("Undecided: No answer has come from orders-3");
 
         cluster.kill(mute);
-        TestCluster.await(() -> check("orders", "2.0").out().contains("Failed: orders-3 has crashed"));
+        TestCluster.await(() -> check("orders", "2.0").out().contains("Rejected: orders-3 has crashed"));
     }
 
     @ParameterizedTest
-    @CsvSource({"TIMEOUT, Failed: A caller avoids orders-2", "SUCCESS, Passed"})
+    @CsvSource({"TIMEOUT, Undecided: A caller avoids orders-2", "SUCCESS, Passed"})
     void aCallerObjectsToTimeoutsButNotToSlowAnswers(Outcome outcome, String message) {
         RunningNode old = cluster.start("orders", "1.4");
-        serve(old, 90, 5, 200, 20);
-        serve(cluster.start("orders", "1.5"), 90, 5, 200, 200);
+        serve(old, 125, 5, 200, 20);
+        serve(cluster.start("orders", "1.5"), 125, 5, 200, 200);
         Balancer<Integer> balancer =
                 new Balancer<>(port -> new Target("127.0.0.1", port), () -> 0.5, Duration.ZERO, true);
         balancer.update(
@@ -98,8 +119,8 @@ class CanaryCommandTest {
 
     @Test
     void aForwardedPortAndAReadOnlyKeyAreEnough() throws IOException {
-        serve(cluster.start("orders", "1.4"), 90, 5, 200, 20);
-        serve(cluster.start("orders", "1.5"), 90, 5, 200, 20);
+        serve(cluster.start("orders", "1.4"), 125, 5, 200, 20);
+        serve(cluster.start("orders", "1.5"), 125, 5, 200, 20);
         try (Relay relay = new Relay(cluster.address(0))) {
             Result result = cluster.runWithKey(
                     cluster.run("read-only-key").out().strip(),
@@ -111,7 +132,7 @@ class CanaryCommandTest {
                     relay.address());
 
             assertThat(result.code()).isZero();
-            assertThat(result.out()).startsWith("{\"passed\":true").contains("\"canary\":{\"calls\":");
+            assertThat(result.out()).startsWith("{\"verdict\":\"PASSED\"").contains("\"canary\":{\"calls\":");
         }
     }
 
