@@ -193,7 +193,7 @@ tests:
               gossip_service: stock
             exp_annotations:
               summary: Most calls from cart to stock fail
-              description: "100% have failed in the last 3 minutes. If several services fail, any cluster page shows where the failures begin."
+              description: "100% have failed in the last 3 minutes. If several services fail, any cluster page lists each before its callers."
 
   # Ten pods each call every 10 seconds, and each call fails with a probability of 10 %.
   - name: a steady minority of failures is a lasting warning, and never critical

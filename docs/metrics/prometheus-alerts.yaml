@@ -21,7 +21,7 @@ groups:
           severity: critical
         annotations:
           summary: "Most calls from {{ $labels.gossip_application }} to {{ $labels.gossip_service }} fail"
-          description: "{{ $value | humanizePercentage }} have failed in the last 3 minutes. If several services fail, any cluster page shows where the failures begin."
+          description: "{{ $value | humanizePercentage }} have failed in the last 3 minutes. If several services fail, any cluster page lists each before its callers."
 
       # The delay is longer than the range, so that one burst of errors causes no warning.
       - alert: GossipSomeCallsFail

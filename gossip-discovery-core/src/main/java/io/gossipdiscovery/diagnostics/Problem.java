@@ -23,8 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param before the earlier value of the figure in the summary, such as "0 %", or empty if it is
  *     unknown
  * @param services the services whose instances or incoming calls the problem is about
- * @param affected the applications whose calls fail, get client errors or are slow, the direct
- *     callers first. It is empty in a node's own list
+ * @param affected the applications whose calls fail, get client errors or are slow. It is empty in a
+ *     node's own list
+ * @param service the one service or application that has the problem, or empty for a problem of a zone, a site, a node
+ *     or the configuration
+ * @param ended whether the latest calls are within the threshold again. Such a problem stays listed briefly
  * @since 0.1.0
  */
 @UnstableApi
@@ -37,7 +40,9 @@ public record Problem(
         @Nullable Instant since,
         String before,
         List<String> services,
-        List<String> affected) {
+        List<String> affected,
+        String service,
+        boolean ended) {
 
     /** How urgent a problem is. The names are those that alert rules commonly use. */
     @UnstableApi
@@ -64,7 +69,7 @@ public record Problem(
 
     /** Creates a problem without a time, services or affected applications. */
     public Problem(ProblemKind kind, String subject, boolean affectsCalls, String summary, String detail) {
-        this(kind, subject, Severity.of(affectsCalls), summary, detail, null, "", List.of(), List.of());
+        this(kind, subject, Severity.of(affectsCalls), summary, detail, null, "", List.of(), List.of(), "", false);
     }
 
     /** Returns whether the problem is {@linkplain Severity#CRITICAL critical}. */
@@ -74,12 +79,18 @@ public record Problem(
 
     /** Returns a copy that is about these services, and that began at this time if it is known. */
     public Problem about(List<String> services, @Nullable Instant since) {
-        return new Problem(kind, subject, severity, summary, detail, since, before, services, affected);
+        return new Problem(kind, subject, severity, summary, detail, since, before, services, affected, service, ended);
+    }
+
+    /** Returns a copy that belongs to one service, and that began at this time if it is known. */
+    public Problem about(String service, @Nullable Instant since) {
+        return new Problem(
+                kind, subject, severity, summary, detail, since, before, List.of(service), affected, service, ended);
     }
 
     /** Returns a copy with another detail. */
     public Problem withDetail(String detail) {
-        return new Problem(kind, subject, severity, summary, detail, since, before, services, affected);
+        return new Problem(kind, subject, severity, summary, detail, since, before, services, affected, service, ended);
     }
 
     /** Returns the summary, the time, the earlier value and the detail as one line. */

@@ -132,7 +132,17 @@ class ReadOnlyRequestTest {
         Instant time = Instant.ofEpochMilli(7);
         String timeBytes = "0000000000000007";
         Problem problem = new Problem(
-                ProblemKind.FALLBACK, "s", Problem.Severity.CRITICAL, "a", "b", time, "0", List.of("s"), List.of("c"));
+                ProblemKind.FALLBACK,
+                "s",
+                Problem.Severity.CRITICAL,
+                "a",
+                "b",
+                time,
+                "0",
+                List.of("s"),
+                List.of("c"),
+                "stock",
+                true);
         var figures = new CallGraph.Metrics(9, 8, 7, 6, 5, 4, 3, 2, 1);
         var chart = new CallGraph.Chart(time, List.of(5L), List.of(4L), List.of(3L), List.of(2L));
         var fault = new CallGraph.FaultyInstance("i", InstanceFault.REFUSED);

@@ -25,7 +25,7 @@ class CallsOnThePageTest {
     }
 
     @Test
-    void theHeadlineNamesTheLikelyCauseAndAClickMovesAlongTheCalls() throws IOException {
+    void theHeadlineNamesTheServicesAndAClickMovesAlongTheCalls() throws IOException {
         List.of("cart", "orders", "shop", "stock").forEach(it -> cluster.start(it, "1.0.0", 1, 2));
         cluster.start("cart", "1.0.0", 3, 3);
         cluster.awaitCallable(10);
@@ -38,11 +38,14 @@ class CallsOnThePageTest {
         cluster.keepCallingFrom("shop-2", "orders", ".*");
         cluster.keepCallingFrom("orders-1", "stock", ".*");
         cluster.keepCallingFrom("orders-1", "cart", "");
-        browser.await("h1.alarm .fact", "100 % of the calls to stock fail");
+        browser.await("h1.alarm .fact", "3 services have problems: stock, cart and orders.");
+        browser.await("#problems + ul li:first-child", "100 % of the calls to stock fail");
         browser.await(".traffic.danger[data-service='stock']", "100 % errors");
         browser.await(".traffic.danger[data-service='orders']", "100 % errors");
-        assertThat(browser.text("main")).containsOnlyOnce("calls to stock");
-        browser.click("h1 [data-service='stock']");
+        assertThat(browser.text("main"))
+                .containsOnlyOnce("of the calls to stock")
+                .contains("calls to stock failed");
+        browser.click("#problems + ul [data-service='stock']");
         browser.await(".callers .fails", "100 % errors");
         browser.await(".callees", "No call through the starter since");
         browser.click(".callers [data-service='orders']");

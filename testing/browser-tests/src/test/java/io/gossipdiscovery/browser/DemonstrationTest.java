@@ -40,7 +40,7 @@ class DemonstrationTest {
         demonstration.press("s");
         browser.await(".last-hour:not(:has([href='#out-of-service']))", "stopped");
         demonstration.press("b");
-        browser.await("h1.amber .fact", "orders 2.0 fails");
+        browser.await("main:has(h1.amber)", "orders 2.0 fails");
         browser.await(".of-version:last-child", "2.0");
         browser.await(
                 "#called-less + ul [data-show='orders-4']", "calls got an error, a 4xx or a redirect; on the others");
@@ -50,7 +50,8 @@ class DemonstrationTest {
 
         demonstration.press("s");
         demonstration.press("p");
-        browser.await("h1.amber .fact", "% of the calls to orders fail");
+        browser.await("h1.amber .fact", "2 services have problems: orders and shop.");
+        browser.await("#problems + ul", "% of the calls to orders fail");
         browser.await(".traffic.caution[data-service='orders']", "% errors");
     }
 }

@@ -74,7 +74,8 @@ class PicturesTest {
         cluster.kill("stock-2");
         browser.await(".counts", "2 dead");
         List.of("order", "payments", "stock").forEach(cluster::failToCall);
-        browser.await("#problems + ul li:nth-child(2)", "Did you mean orders?");
+        browser.await("h1", "3 services have problems");
+        browser.await("#problems + ul", "Did you mean orders?");
         cluster.awaitAgreement();
         browser.await(".counts", "agree");
         save("outage", "body", "#not-called + .rows");
@@ -108,7 +109,7 @@ class PicturesTest {
         cluster.awaitAgreement();
         browser.open(cluster.url("/actuator/gossip?service=orders"));
         browser.setWidth(1400);
-        browser.await("h1 .fact", "% of the calls to stock fail");
+        browser.await("h1 .fact", "2 services have problems: stock and orders.");
         browser.backdateCallers();
         browser.await(".counts", "agree");
         save("callers", "body", ".callees li:last-child small:last-child");

@@ -49,12 +49,13 @@ class ProblemsOnThePageTest {
         cluster.link("edge-1", "west", State.LINKED, "cannot connect to stock in west");
         awaitHeadline(AMBER, "Site west is not fully usable. Reason: cannot connect to stock in west.", "site");
         cluster.keepFailing("stock");
-        cluster.kill("agent-1");
-        browser.await(LIST, "No instance of billing is confirmed to be running. Since");
-        save("last-resort");
         awaitHeadline(ALARM, "calls to stock fail", "calls");
-
         assertThat(browser.text(LIST)).doesNotContain("calls to stock");
+
+        cluster.kill("agent-1");
+        awaitHeadline(ALARM, "3 services have problems: agent, stock and billing.", "several");
+        browser.await(LIST, "No instance of billing is confirmed to be running. Since");
+        browser.await(LIST + " li:nth-child(2)", "calls to stock fail");
         browser.await(LIST + " li:last-child", "is open to everybody");
         assertThat(browser.accessibilityProblems()).isEmpty();
         browser.search("stock");

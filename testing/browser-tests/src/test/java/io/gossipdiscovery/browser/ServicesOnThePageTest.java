@@ -45,14 +45,15 @@ class ServicesOnThePageTest {
         cluster.leave("visits-1");
         browser.await("#not-called + ul", "Its last instance, visits-1, stopped");
         cluster.failToCall("visits");
-        browser.await(ALARM, "visits has no instance. Since");
+        browser.await(ALARM, "2 services have problems: custmers and visits.");
+        browser.await("#problems + ul", "visits has no instance. Since");
 
         cluster.kill("vets-1");
         browser.await(".large-tiles [data-show='vets-1']", "dead since");
         cluster.startInPlaceOf("vets-1", "admin", "1.0.0");
         browser.await(".large-tiles", "admin-1");
         cluster.failToCall("vets");
-        browser.await(ALARM, "vets has no instance. Since");
+        browser.await("#problems + ul", "vets has no instance. Since");
         browser.await("#problems + ul", "visits has no instance");
         assertThat(browser.accessibilityProblems()).isEmpty();
         browser.click(".large-tiles [data-show='vets-1'] small");

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -81,7 +82,11 @@ class ServedRequestsTest {
                         WebApplicationType.REACTIVE,
                         "flux",
                         Flux.class,
-                        with(common, "spring.cloud.gateway.server.webflux.enabled=true")));
+                        with(
+                                common,
+                                "spring.cloud.gateway.server.webflux.enabled=true",
+                                // A controller shares this path, and its requests must be counted.
+                                "management.endpoints.web.base-path=/payments")));
         all.keySet()
                 .forEach(it -> assertThat(counts(it).calls())
                         .as("requests of the warm-up")
@@ -123,7 +128,7 @@ class ServedRequestsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"mvc, /health", "flux, /actuator/health"})
+    @CsvSource({"mvc, /health", "flux, /payments/health"})
     void actuatorAndProbesAreLeftOutAndAStreamIsNotTimed(String name, String health) throws IOException {
         CallCounts before = counts(name);
         assertThat(send(name, "GET " + health + "/readiness", "Accept: */*")).contains("status");
@@ -205,7 +210,7 @@ class ServedRequestsTest {
 
         @RequestMapping("/payments/{id}")
         String pay() {
-            throw new IllegalStateException("secret");
+            throw new CompletionException(new IllegalStateException("secret"));
         }
 
         @PostMapping("/upload")

@@ -8,9 +8,11 @@ import io.gossipdiscovery.internal.calls.diagnosis.OwnCalls;
 import io.gossipdiscovery.internal.calls.metrics.CallGraph.Metrics;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.report.problems.ProblemTracker;
+import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.sim.runtime.SeedCount;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A gateway calls orders, which calls tax, ten times a second and with the usual noise. Nine in ten
@@ -36,6 +39,8 @@ class GeneratedFaultsTest {
     private static final List<String> NAMES = List.of("gateway", "orders", "tax");
 
     private final List<String> misses = new ArrayList<>();
+    private List<String> names = NAMES;
+    private boolean countsCalls = true;
     private int looks;
     private long seed;
     private Chain chain;
@@ -118,7 +123,7 @@ class GeneratedFaultsTest {
             answer("tax", () -> chain.chance(share) ? status : 200);
             chain.run(chain.random.nextDouble(30, 120));
             answer("tax", () -> 200);
-            watch(0, 45, it -> it.problems().isEmpty() || says(it, "tax"));
+            watch(0, 45, it -> it.problems().stream().noneMatch(any -> any.kind() == ProblemKind.CALLER_FAILS));
             watch(0, 45, it -> it.problems().isEmpty());
         });
     }
@@ -204,6 +209,78 @@ class GeneratedFaultsTest {
         });
     }
 
+    /** The reads go on, so the few writes that the breaker admits stay below the threshold. */
+    @Test
+    void writesFailBehindACircuitBreaker() {
+        generate(() -> {
+            chain.rate *= chain.pick(List.of(0.5, 1.0, 5.0));
+            double writes = chain.random.nextDouble(0.2, 0.5);
+            AtomicInteger admitted = new AtomicInteger(chain.random.nextInt(5, 21));
+            answer("orders", () -> admitted.get() == 0 && chain.chance(writes) ? 503 : 200);
+            answer("tax", () -> {
+                if (admitted.get() == 0 || !chain.chance(writes)) {
+                    return 200;
+                }
+                if (admitted.decrementAndGet() == 0) {
+                    chain.in(60, () -> admitted.set(3));
+                }
+                return 500;
+            });
+            watch(
+                    30,
+                    180,
+                    it -> it.problems().stream()
+                            .limit(1)
+                            .anyMatch(first -> first.service().equals("tax")
+                                    || first.detail().contains("calls to tax failed")));
+        });
+    }
+
+    @ParameterizedTest(name = "a shared database, with our load balancer: {0}")
+    @ValueSource(booleans = {true, false})
+    void allServicesOfASharedDatabaseAreListedInASteadyOrder(boolean hasLoadBalancer) {
+        countsCalls = hasLoadBalancer;
+        names = List.of("gateway", "loans", "orders", "pay", "tax");
+        generate(
+                50,
+                () -> {
+                    chain.rate = 30;
+                    names.forEach(name -> answer(name, () -> chain.chance(0.3) ? 500 : 200));
+                    watch(
+                            30,
+                            90,
+                            it -> it.problems().stream()
+                                    .filter(any -> any.kind().isAboutCalls())
+                                    .map(Problem::service)
+                                    .toList()
+                                    .equals(List.of("tax", "pay", "orders", "loans", "gateway")));
+                },
+                hasLoadBalancer);
+    }
+
+    @ParameterizedTest(name = "every call takes 4 s, with our load balancer: {0}")
+    @ValueSource(booleans = {true, false})
+    void callsThatTakeFourSecondsAreNotSaidToHaveRecovered(boolean hasLoadBalancer) {
+        countsCalls = hasLoadBalancer;
+        generate(
+                50,
+                () -> {
+
+                    // Errors that end when the slowness begins must not lead the entry.
+                    double errors = chain.pick(List.of(0.0, 0.5));
+                    answer("tax", () -> chain.chance(errors) ? 500 : 200);
+                    chain.run(20);
+                    answer("tax", () -> 200);
+                    chain.of("tax").forEach(it -> it.medianSeconds = 4);
+                    watch(
+                            10,
+                            90,
+                            it -> says(it, "tax", "take over")
+                                    && !it.problems().get(0).ended());
+                },
+                hasLoadBalancer);
+    }
+
     private void generate(Runnable incident) {
         generate(100, incident, true);
     }
@@ -211,9 +288,10 @@ class GeneratedFaultsTest {
     private void generate(int seeds, Runnable incident, boolean isAdaptive) {
         LongStream.rangeClosed(1, SeedCount.of(seeds)).forEach(it -> {
             seed = it;
-            chain = new Chain(seed, NAMES.toArray(String[]::new));
+            chain = new Chain(seed, names.toArray(String[]::new));
             chain.isAdaptive = isAdaptive;
-            NAMES.forEach(name -> chain.start(name, chain.random.nextInt(1, 4)));
+            chain.countsCalls = countsCalls;
+            names.forEach(name -> chain.start(name, chain.random.nextInt(1, 4)));
             chain.run(chain.random.nextDouble(120, 600));
             incident.run();
         });
@@ -250,11 +328,14 @@ class GeneratedFaultsTest {
         }
     }
 
-    /** Returns whether the only entry about calls has this subject and these words. */
+    /** Returns whether the first entry about calls has this subject and these words, and only its callers follow. */
     private static boolean says(Diagnosis shown, String subject, String... words) {
         List<Problem> all =
                 shown.problems().stream().filter(it -> it.kind().isAboutCalls()).toList();
-        return all.size() == 1
+        return !all.isEmpty()
+                && all.stream()
+                        .skip(1)
+                        .allMatch(it -> it.ended() || NAMES.indexOf(it.service()) < NAMES.indexOf(subject))
                 && all.get(0).subject().equals(subject)
                 && Stream.of(words).allMatch(all.get(0).text()::contains);
     }

@@ -7,10 +7,10 @@ package io.gossipdiscovery.system;
 enum Budget {
     TOTAL_FAULT("all calls to a busy service fail or hang, and it is not named within 15 s", 0.05),
     PARTIAL_FAULT("some of them fail or get a 4xx, or all are slow, and it is not named within 60 s", 0.05),
-    FIRST_ENTRY("after a minute of one such fault, the first entry names somebody else", 0.15),
+    UNLISTED("after a minute of one such fault, the broken service has no entry", 0.05),
     BROKEN_CALLER("the same for a broken caller, while other calls succeed", 0.15),
     ANY_OUTAGE("the same for any fault that fails most calls of a route, also beside an older one", 0.15),
-    REPAIR("looks after the repair of a named fault whose first entry blames somebody else", 0.15),
+    INNOCENT("looks during and after a fault that list a service without bad requests or calls", 0.005),
     UNTOLD("looks that omit a busy caller whose calls have all failed for 15 s", 0.05),
     FALSE_ALARM("looks at a healthy system that show an entry about calls", 0.005),
     WRONG_FIGURE("runs with a wrong figure", 0),

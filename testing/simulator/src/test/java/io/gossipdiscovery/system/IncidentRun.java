@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class IncidentRun {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
-    /** After this time, the first entry should name what is broken. */
+    /** After this time, an entry should name what is broken. */
     private static final Duration TIME_TO_NAME = Duration.ofSeconds(60);
 
     /** After this time, the page must say that all calls of a busy caller fail. */
@@ -82,19 +82,12 @@ final class IncidentRun {
         watchFirstMinute(fault);
         watch(world.between(Duration.ofSeconds(10), Duration.ofSeconds(100)), this::checkTimes);
 
-        boolean wasNamed = shop.incidents.size() == 1 && !page.problems.isEmpty() && isSubject(page.problems.get(0));
         shop.repair(fault);
         shop.usualFailures = 0;
         Predicate<Problem> isAlarm = it -> (it.affectsCalls() || it.kind().isAboutCalls())
                 && !List.of(Shop.OPTIONAL, Shop.REPORTS).contains(it.subject());
         do {
-            watch(Duration.ofSeconds(30), () -> {
-                if (wasNamed) {
-                    score(
-                            Budget.REPAIR,
-                            all -> all.stream().filter(isAlarm).limit(1).allMatch(it -> names(it, fault)));
-                }
-            });
+            watch(Duration.ofSeconds(30), this::checkThatNoHealthyServiceIsListed);
         } while (page.problems.stream().anyMatch(isAlarm) && fault.wasActive(ALL_CLEAR.minus(SECOND), world.now()));
         requireNone(isAlarm);
         scores.forEach((version, score) -> {
@@ -113,13 +106,14 @@ final class IncidentRun {
         Map<Sabotage, Duration> delays = new EnumMap<>(Sabotage.class);
         watch(TIME_TO_NAME, () -> {
             checkTimes();
+            checkThatNoHealthyServiceIsListed();
             scores.keySet().stream()
                     .filter(version -> version.apply(page.problems).stream()
                             .anyMatch(it -> it.kind().isAboutCalls() && isSubject(it)))
                     .forEach(it -> delays.putIfAbsent(it, world.since(fault.began)));
         });
 
-        Predicate<List<Problem>> isFirst = all -> !all.isEmpty() && names(all.get(0), fault);
+        Predicate<List<Problem>> isListed = all -> all.stream().anyMatch(it -> names(it, fault));
         boolean isOnlyFault = shop.incidents.size() == 1;
         if (budget != null) {
             Duration limit = budget == Budget.TOTAL_FAULT ? TIME_TO_TELL : TIME_TO_NAME;
@@ -129,13 +123,13 @@ final class IncidentRun {
                 score.add(budget, delay.compareTo(limit) <= 0 ? null : describe(delay + " " + texts(page.problems)));
             });
             if (isOnlyFault) {
-                score(Budget.FIRST_ENTRY, isFirst);
+                score(Budget.UNLISTED, isListed);
             }
         }
         if (failsMostCalls(fault)) {
-            score(Budget.ANY_OUTAGE, isFirst);
+            score(Budget.ANY_OUTAGE, isListed);
             if (isOnlyFault && fault.kind.isOfCaller() && !isSoleCaller(fault)) {
-                score(Budget.BROKEN_CALLER, isFirst);
+                score(Budget.BROKEN_CALLER, isListed);
             }
         }
     }
@@ -162,6 +156,12 @@ final class IncidentRun {
 
     private String describe(Object shown) {
         return "seed %d at %d s, %s: %s".formatted(world.seed, world.now().toSeconds(), shop.incidents, shown);
+    }
+
+    private void checkThatNoHealthyServiceIsListed() {
+        score(
+                Budget.INNOCENT,
+                all -> all.stream().filter(it -> it.kind().isAboutCalls()).allMatch(statements::hasBadRequests));
     }
 
     private void checkTimes() {
@@ -274,11 +274,11 @@ final class IncidentRun {
     }
 
     /** The only caller of a service cannot be told from it, so the entry may name either. */
-    private boolean names(Problem first, Incident fault) {
-        return isSubject(first)
+    private boolean names(Problem entry, Incident fault) {
+        return isSubject(entry)
                 || fault.kind.isOfCaller()
                         && isSoleCaller(fault)
-                        && first.affected().indexOf(broken.name) == 0;
+                        && entry.affected().indexOf(broken.name) == 0;
     }
 
     /**

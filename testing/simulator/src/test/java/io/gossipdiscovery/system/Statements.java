@@ -6,8 +6,10 @@ import io.gossipdiscovery.system.Incident.Kind;
 import io.gossipdiscovery.system.Pod.Attempt;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Compares each entry of a diagnosis with what the generator has broken. */
@@ -20,6 +22,9 @@ final class Statements {
 
     private final Shop shop;
     private final World world;
+
+    /** The entries whose bad requests have been found, because that search is expensive. */
+    private final Set<List<?>> confirmed = new HashSet<>();
 
     Statements(Shop shop) {
         this.shop = shop;
@@ -54,13 +59,10 @@ final class Statements {
     }
 
     /**
-     * A warning about an unusual batch is true. It must explain nothing beyond the batch's caller.
+     * A warning about an unusual batch is true.
      */
     boolean isAboutBatch(Problem it) {
-        return it.kind() == ProblemKind.CALLS_SLOW
-                && it.subject().equals(Shop.REPORTS)
-                && !it.affectsCalls()
-                && !it.detail().contains("Further up");
+        return it.kind() == ProblemKind.CALLS_SLOW && it.subject().equals(Shop.REPORTS) && !it.affectsCalls();
     }
 
     /** The usual failures can cause these entries by chance, so they have a {@link Budget}. */
@@ -127,6 +129,34 @@ final class Statements {
                 .anyMatch(it -> it.failure() != null
                         || it.isClientError()
                         || it.duration().toMillis() >= 250);
+    }
+
+    /** The usual errors and 404s do not count, because every service has them. */
+    private static boolean isBad(Attempt it) {
+        return it.failure() != null && it.failure() != Incident.NONE
+                || it.duration().toMillis() >= 250;
+    }
+
+    /** Returns whether requests to the service of an entry, or the calls of a named caller, have really been bad. */
+    boolean hasBadRequests(Problem entry) {
+        List<?> key = List.of(entry.kind(), entry.service());
+        return confirmed.contains(key) || findsBadRequests(entry) && confirmed.add(key);
+    }
+
+    private boolean findsBadRequests(Problem entry) {
+        Application listed = application(entry.service());
+        if (entry.kind() == ProblemKind.CALLER_FAILS) {
+            return hasHadBadCalls(listed);
+        }
+        return listed.pods.stream()
+                        .anyMatch(pod -> pod.serving.stream()
+                                        .anyMatch(it -> world.since(it).toMillis() >= 250)
+                                || pod.served.stream().anyMatch(Statements::isBad))
+                || shop.pods.values().stream()
+                        .filter(pod -> pod.attempts.containsKey(listed.name))
+                        .flatMap(pod -> Stream.concat(
+                                pod.attempts.get(listed.name).stream(), pod.running(listed.name).stream()))
+                        .anyMatch(Statements::isBad);
     }
 
     /**

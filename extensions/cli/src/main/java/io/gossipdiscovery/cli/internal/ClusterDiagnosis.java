@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The diagnosis of a node, and the lines that the commands print about it.
  *
- * @param diagnosis what is wrong, the most urgent first
+ * @param diagnosis what is wrong
  * @param callGraph null if the node could not ask the members
  */
 public record ClusterDiagnosis(

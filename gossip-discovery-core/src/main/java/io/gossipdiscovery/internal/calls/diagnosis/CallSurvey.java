@@ -60,9 +60,6 @@ public final class CallSurvey {
     /** The applications that call each service without counting, with one entry for each of their members. */
     private final Map<String, List<String>> uncounted = new TreeMap<>(CASE_INSENSITIVE_ORDER);
 
-    /** The services that each application offers. */
-    private final Map<String, Set<String>> offered = new TreeMap<>(CASE_INSENSITIVE_ORDER);
-
     /** The earliest start of a responding member, by application. */
     private final Map<String, Instant> starts = new TreeMap<>(CASE_INSENSITIVE_ORDER);
 
@@ -100,18 +97,29 @@ public final class CallSurvey {
         if (report.isTruncated()) {
             missing.add(new Missing(member.name(), application, Gap.TRUNCATED));
         }
-        Set<String> services = offered.computeIfAbsent(application, any -> new TreeSet<>(CASE_INSENSITIVE_ORDER));
-        services.add(application);
-        member.instances().forEach(it -> services.add(it.service()));
         starts.merge(application, member.id().started(), (a, b) -> a.isBefore(b) ? a : b);
         double weight = sample.weightOf(member);
-        report.services().forEach(it -> reports.add(new Called(member, application, it, weight)));
-        for (String service : byName(report.uncounted().stream(), it -> it).keySet()) {
+        for (Callee it : report.services()) {
+            Callee named = new Callee(asRegistered(it.service()), it.series(), it.idleMillis(), it.latestError())
+                    .withRouting(it.detour(), it.faults(), it.isFallbackUnreachable());
+            reports.add(new Called(member, application, named, weight));
+        }
+        for (String service :
+                byName(report.uncounted().stream(), this::asRegistered).keySet()) {
             uncounted.computeIfAbsent(service, any -> new ArrayList<>()).add(application);
         }
         if (!report.served().buckets().isEmpty()) {
             reports.add(new Served(member, application, report.served(), report.failures(), weight));
         }
+    }
+
+    /** A caller may spell a service differently. A gateway's discovery locator, for example, may use upper case. */
+    private String asRegistered(String service) {
+        return catalog.all(service).stream()
+                .map(it -> it.instance().qualifiedService())
+                .filter(service::equalsIgnoreCase)
+                .findFirst()
+                .orElse(service);
     }
 
     /**
@@ -120,24 +128,27 @@ public final class CallSurvey {
      */
     public Diagnosis evaluate() {
         List<ServiceCounts> counts = ServiceCounts.of(reports.stream(), uncounted::containsKey);
-        Outages outages = new Outages(counts, offered);
+        List<ServiceAnomaly> anomalies = counts.stream()
+                .flatMap(it -> Stream.of(Metric.values()).flatMap(metric -> ServiceAnomaly.of(it, metric).stream()))
+                .sorted(ServiceAnomaly.WORST_FIRST)
+                .toList();
         List<Edge> edges = counts.stream()
                 .flatMap(it -> it.callers().parts().stream())
-                .map(it -> edge(it, outages.errorsOf(it.first().service())))
+                .map(it -> edge(it, errorsOf(anomalies, it.first().service())))
                 .sorted(Comparator.comparing(Edge::caller, CASE_INSENSITIVE_ORDER)
                         .thenComparing(Edge::service, CASE_INSENSITIVE_ORDER))
                 .toList();
         List<ServiceMetrics> services = counts.stream()
-                .map(it -> metricsOf(it, outages))
+                .map(it -> metricsOf(it, anomalies))
                 .sorted(Comparator.comparing(ServiceMetrics::service, CASE_INSENSITIVE_ORDER))
                 .toList();
 
-        List<Problem> problems = new ArrayList<>(outages.problems(now));
+        List<Problem> problems = new ArrayList<>(entries(anomalies, counts));
         for (ServiceCounts it : counts) {
-            Optional<ServiceAnomaly> errors = outages.errorsOf(it.service());
+            Optional<ServiceAnomaly> errors = errorsOf(anomalies, it.service());
             // How callers work around a service matters only if they succeed.
             if (errors.filter(ServiceAnomaly::isCritical).isEmpty()) {
-                List<String> named = errors.map(ServiceAnomaly::outliers).orElse(List.of());
+                List<String> named = errors.map(ServiceAnomaly::outlierNames).orElse(List.of());
                 detour(it.service(), it.callers().members())
                         .or(() -> avoided(it.service(), edges, named))
                         .ifPresent(problems::add);
@@ -146,17 +157,31 @@ public final class CallSurvey {
         unknownCalls().ifPresent(problems::add);
         unreachableFallbacks(counts).ifPresent(problems::add);
         Instant since = starts.values().stream().max(Comparator.naturalOrder()).orElse(now);
-        return new Diagnosis(
-                problems,
-                new CallGraph(
-                        now,
-                        sample.population(),
-                        sample.members().size(),
-                        List.copyOf(missing),
-                        since,
-                        edges,
-                        services,
-                        uncountedEdges()));
+        CallGraph graph = new CallGraph(
+                now,
+                sample.population(),
+                sample.members().size(),
+                List.copyOf(missing),
+                since,
+                edges,
+                services,
+                uncountedEdges());
+        return new Diagnosis(ProblemOrder.sort(problems, graph), graph);
+    }
+
+    private List<Problem> entries(List<ServiceAnomaly> anomalies, List<ServiceCounts> counts) {
+        Map<String, List<MemberGroup<Called>>> ownCalls = byName(
+                counts.stream().flatMap(it -> it.callers().parts().stream()),
+                it -> it.first().application());
+        return byName(anomalies.stream(), ServiceAnomaly::owner).entrySet().stream()
+                .map(it -> CallWording.entry(it.getValue(), ownCalls.getOrDefault(it.getKey(), List.of()), now))
+                .toList();
+    }
+
+    private static Optional<ServiceAnomaly> errorsOf(List<ServiceAnomaly> anomalies, String service) {
+        return anomalies.stream()
+                .filter(it -> it.metric() == Metric.ERRORS && it.service().equalsIgnoreCase(service))
+                .findFirst();
     }
 
     private List<UncountedEdge> uncountedEdges() {
@@ -197,12 +222,14 @@ public final class CallSurvey {
     }
 
     /** A service with a problem shows the counts that the problem states, so that the two agree. */
-    private ServiceMetrics metricsOf(ServiceCounts it, Outages outages) {
-        boolean showsCallers = outages.worstOf(it.service())
-                .map(ServiceAnomaly::isCountedByCallers)
+    private ServiceMetrics metricsOf(ServiceCounts it, List<ServiceAnomaly> anomalies) {
+        boolean showsCallers = anomalies.stream()
+                .filter(found -> found.counts() == it)
+                .findFirst()
+                .map(found -> found.called() != null)
                 .orElseGet(() -> !it.hasOtherClients());
         return ServiceMetrics.of(
-                it, showsCallers, outages.errorsOf(it.service()).isPresent(), now);
+                it, showsCallers, errorsOf(anomalies, it.service()).isPresent(), now);
     }
 
     private Edge edge(MemberGroup<Called> group, Optional<ServiceAnomaly> errors) {
@@ -265,7 +292,7 @@ public final class CallSurvey {
                         false,
                         "Callers avoid the instances of " + service + ".",
                         "Calls from " + names(diverted.stream().map(Called::application)) + " go to " + where + ".")
-                .about(List.of(service), null));
+                .about(service, null));
     }
 
     /** Leaves out the instances that another problem has already named. */
@@ -293,7 +320,7 @@ public final class CallSurvey {
                         (isOne ? "" : "One example is " + first.instance() + ". ")
                                 + Sentences.of(first.why())
                                 + versionOf(first.instance(), service))
-                .about(List.of(service), null));
+                .about(service, null));
     }
 
     /** Returns a sentence with the version of an instance, if its service runs several. */

@@ -3,13 +3,7 @@ package io.gossipdiscovery.internal.calls.diagnosis;
 import static io.gossipdiscovery.internal.catalog.Router.isHealthy;
 import static io.gossipdiscovery.internal.report.Sentences.byName;
 import static io.gossipdiscovery.internal.report.Sentences.names;
-import static io.gossipdiscovery.model.ProblemKind.CALLS_UNKNOWN;
-import static io.gossipdiscovery.model.ProblemKind.FAILOVER;
-import static io.gossipdiscovery.model.ProblemKind.INSTANCES_LOST;
 import static io.gossipdiscovery.model.ProblemKind.LAST_RESORT;
-import static io.gossipdiscovery.model.ProblemKind.NODE_IMPAIRED;
-import static io.gossipdiscovery.model.ProblemKind.NO_INSTANCE;
-import static io.gossipdiscovery.model.ProblemKind.VIEWS_DIFFER;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
@@ -17,14 +11,13 @@ import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.calls.balancer.CallSeries;
+import io.gossipdiscovery.internal.calls.metrics.CallGraph;
 import io.gossipdiscovery.internal.catalog.Router;
-import io.gossipdiscovery.internal.report.Sentences;
 import io.gossipdiscovery.internal.report.history.Explanation.Status;
 import io.gossipdiscovery.internal.report.history.Observations;
 import io.gossipdiscovery.internal.report.history.TerminatedInstance;
 import io.gossipdiscovery.internal.report.history.TerminatedInstance.Cause;
 import io.gossipdiscovery.internal.report.problems.CatalogProblems;
-import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
@@ -84,8 +77,7 @@ public final class Diagnoser {
      *
      * @param what the end of a sentence about it
      */
-    private record Loss(
-            Instance instance, String what, @Nullable Instant since) {}
+    record Loss(Instance instance, String what, @Nullable Instant since) {}
 
     private Diagnoser(List<Member> members, Catalog catalog, Observations seen) {
         this.members = members;
@@ -99,7 +91,7 @@ public final class Diagnoser {
     }
 
     /**
-     * Returns the problems of the cluster, the most urgent first.
+     * Returns the problems of the cluster, in the {@link ProblemOrder}.
      *
      * @param members all members, this node first
      * @param failure why this node does not work, or null if it does
@@ -116,55 +108,38 @@ public final class Diagnoser {
         Diagnoser diagnoser = new Diagnoser(members, catalog, seen);
         List<Problem> all = new ArrayList<>();
         diagnoser.thisNode(failure, isUnreached).ifPresent(all::add);
-        all.addAll(diagnoser.withCalls(surveyed == null ? List.of(diagnoser.notAsked()) : surveyed.problems()));
+        all.addAll(diagnoser.withCalls(
+                surveyed == null ? List.of(CatalogWording.notAsked(diagnoser.self())) : surveyed.problems()));
         diagnoser.disagreement().ifPresent(all::add);
-        // The problems that affect calls keep their order, and so do the milder ones about calls.
-        all.sort(Comparator.comparingInt(it -> it.affectsCalls()
-                ? -2
-                : it.kind().isAboutCalls() ? -1 : it.kind().ordinal()));
-        return new Diagnosis(all, surveyed == null ? null : surveyed.callGraph());
+        CallGraph graph = surveyed == null ? null : surveyed.callGraph();
+        return new Diagnosis(ProblemOrder.sort(all, graph), graph);
     }
 
     private Optional<Problem> thisNode(@Nullable String failure, boolean isUnreached) {
         if (failure != null) {
-            return Optional.of(ofThisNode(NODE_IMPAIRED, failure + ".", "It shows what it knew before."));
+            return Optional.of(CatalogWording.failed(self(), failure));
         }
         // A few failed probes of one frozen member isolate a node of a small cluster for a moment.
         Instant isolated = seen.isolatedSince();
         if (isolated != null && isolated.plus(LONG_SILENCE).isBefore(seen.now())) {
-            return Optional.of(ofThisNode(
-                            NODE_IMPAIRED, "This node gets no reply from any member.", "It shows what it knew before.")
-                    .about(List.of(), isolated));
+            return Optional.of(CatalogWording.isolated(self(), isolated));
         }
-        return isUnreached
-                ? Optional.of(ofThisNode(
-                        NODE_IMPAIRED,
-                        "Other members cannot reach this node at " + self() + ".",
-                        "They will consider it dead. Check its firewall and its advertised address."))
-                : Optional.empty();
-    }
-
-    private Problem notAsked() {
-        return ofThisNode(CALLS_UNKNOWN, "The calls of the cluster are unknown.", "This node could not ask for them.");
-    }
-
-    private Problem ofThisNode(ProblemKind kind, String summary, String detail) {
-        return new Problem(kind, self(), kind == NODE_IMPAIRED, summary, detail);
+        return isUnreached ? Optional.of(CatalogWording.unreached(self())) : Optional.empty();
     }
 
     private String self() {
         return members.get(0).id().address().toString();
     }
 
-    /** Returns the problems of the calls and of the catalog. Each service is told about once. */
+    /** Returns the problems of the calls and of the catalog. They share one entry if a service is unavailable. */
     private List<Problem> withCalls(List<Problem> ofCalls) {
         Map<String, Problem> unavailable = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        List<Problem> others = new ArrayList<>();
+        List<Problem> all = new ArrayList<>();
         for (Problem it : CatalogProblems.of(catalog, members)) {
             if (it.kind() == LAST_RESORT) {
-                unavailable.put(it.subject(), it.about(List.of(it.subject()), unhealthySince(it.subject())));
+                unavailable.put(it.subject(), it.about(it.subject(), unhealthySince(it.subject())));
             } else {
-                others.add(it);
+                all.add(it);
             }
         }
         Map<String, List<Loss>> losses = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -172,32 +147,29 @@ public final class Diagnoser {
             losses.put(service, lossesOf(service));
             unavailable(service).ifPresent(it -> unavailable.put(service, it));
         }
-        zones(losses).forEach(others::add);
+        zones(losses).forEach(all::add);
         losses.forEach((service, lost) -> {
-            crashLoop(service).ifPresent(others::add);
+            crashLoop(service).ifPresent(all::add);
             if (!lost.isEmpty() && !unavailable.containsKey(service)) {
-                others.add(lost(service, lost));
+                all.add(lost(service, lost));
             }
         });
-        List<Problem> all = new ArrayList<>();
         for (Problem it : ofCalls) {
-            boolean isAboutService = it.services().size() == 1
-                    && it.subject().equals(it.services().get(0));
-            Problem cause = isAboutService ? unavailable.remove(it.subject()) : null;
-            if (cause != null) {
-                all.add(merge(cause, it));
+            boolean isAboutService =
+                    it.subject().equals(it.service()) && it.services().contains(it.service());
+            Problem ofCatalog = isAboutService ? unavailable.remove(it.subject()) : null;
+            if (ofCatalog != null) {
+                all.add(CatalogWording.merge(ofCatalog, it));
             } else if (isAboutService
                     && !isOnlyServed(it)
                     && !services.contains(it.subject())
                     && catalog.all(it.subject()).isEmpty()) {
-                // Calls to a misspelled name must not hide a real outage, unless they spread.
-                (it.affected().size() > 1 ? all : others).add(unknown(it));
+                all.add(unknown(it));
             } else {
                 all.add(withRollout(it));
             }
         }
         all.addAll(unavailable.values());
-        all.addAll(others);
         return all;
     }
 
@@ -206,27 +178,10 @@ public final class Diagnoser {
         return it.kind().isAboutCalls() && it.affected().isEmpty();
     }
 
-    /** Tells what the catalog knows about a service, and what its callers have seen. */
-    private static Problem merge(Problem cause, Problem effect) {
-        return new Problem(
-                cause.kind(),
-                cause.subject(),
-                Problem.Severity.of(cause.affectsCalls() || effect.affectsCalls()),
-                cause.summary(),
-                (cause.kind() == NO_INSTANCE ? cause.detail() + " " : "")
-                        + (effect.kind().isAboutCalls() ? effect.summary() + " " : "")
-                        + effect.detail(),
-                cause.since(),
-                "",
-                cause.services(),
-                effect.affected());
-    }
-
     private Problem unknown(Problem it) {
         List<String> known = new ArrayList<>(services);
         catalog.sites().forEach(site -> known.addAll(site.services()));
-        return it.withDetail(
-                it.detail() + " Gossip knows no service of this name." + Sentences.suggestion(it.subject(), known));
+        return CatalogWording.withUnknownName(it, known);
     }
 
     /**
@@ -246,8 +201,7 @@ public final class Diagnoser {
                         && it.node().started().isBefore(to))
                 .filter(it -> replacesAnother(it, from))
                 .max(Comparator.comparing(it -> it.node().started()))
-                .map(it -> (problem.subject() + " " + it.instance().version()).strip())
-                .map(it -> problem.withDetail(problem.detail() + " At about that time, " + it + " was rolled out."))
+                .map(it -> CatalogWording.withRollout(problem, it.instance().version()))
                 .orElse(problem);
     }
 
@@ -279,49 +233,23 @@ public final class Diagnoser {
         Selection selection = router.select(catalog, service);
         Problem problem = null;
         if (selection.failover().isPresent()) {
-            String sites = names(selection.failover().get().shares().keySet().stream());
-            boolean isRisky = selection.isLastResort();
-            String detail = "It has no healthy instance here."
-                    + (isRisky ? " Those in " + sites + " are only a last resort." : "");
-            problem = new Problem(FAILOVER, service, isRisky, service + " fails over to " + sites + ".", detail);
+            problem = CatalogWording.failover(service, selection.failover().get(), selection.isLastResort());
         } else if (selection.entries().isEmpty()) {
             problem = noInstance(service, entries);
         }
-        return Optional.ofNullable(problem).map(it -> it.about(List.of(service), unhealthySince(service)));
+        return Optional.ofNullable(problem).map(it -> it.about(service, unhealthySince(service)));
     }
 
     /** A planned stop or start is no alarm in itself. It becomes one if calls fail. */
     private Problem noInstance(String service, List<CatalogEntry> entries) {
         if (entries.isEmpty()) {
             List<TerminatedInstance> ended = terminated.getOrDefault(service, List.of());
-            String summary = service + " has no instance.";
-            if (ended.isEmpty()) {
-                return new Problem(NO_INSTANCE, service, false, summary, "Those in other sites cannot be called.");
-            }
-            TerminatedInstance last = ended.get(ended.size() - 1);
-            boolean isAlarm = (last.isCrash() || last.cause() == Cause.UNKNOWN) && isRecent(last.at());
-            String detail = "The last one, " + last.instance().name() + ", " + fate(last) + ".";
-            return new Problem(NO_INSTANCE, service, isAlarm, summary, detail);
+            TerminatedInstance last = ended.isEmpty() ? null : ended.get(ended.size() - 1);
+            boolean isAlarm = last != null && (last.isCrash() || last.cause() == Cause.UNKNOWN) && isRecent(last.at());
+            return CatalogWording.noInstance(service, last, isAlarm);
         }
         boolean isPlanned = entries.stream().allMatch(it -> PLANNED.contains(it.state()) || it.isDraining());
-        String states = names(entries.stream().map(Diagnoser::stateOf));
-        String who = entries.size() == 1 ? "Its instance is " : "Its " + entries.size() + " instances are ";
-        return new Problem(NO_INSTANCE, service, !isPlanned, service + " has no healthy instance.", who + states + ".");
-    }
-
-    private static String stateOf(CatalogEntry entry) {
-        return entry.state().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-    }
-
-    /** Without a refused connection, only the member's silence is known, and not its death. */
-    private static String fate(TerminatedInstance it) {
-        return switch (it.cause()) {
-            case LEFT -> "was stopped";
-            case DEREGISTERED -> "was deregistered";
-            case UNKNOWN -> "has gone";
-            case REPLACED -> "has crashed";
-            case DIED -> it.evidence() == FailureEvidence.CONNECTION_REFUSED ? "has crashed" : "does not reply";
-        };
+        return CatalogWording.noHealthyInstance(service, entries, !isPlanned);
     }
 
     private boolean isRecent(Instant time) {
@@ -338,16 +266,16 @@ public final class Diagnoser {
             if (it.state() == InstanceState.DOWN && it.site().isEmpty()) {
                 lost.add(new Loss(
                         it.instance(),
-                        "is unhealthy",
+                        CatalogWording.fate(it),
                         status.instances().get(it.instance().key())));
             } else if (it.state().mayHaveStopped()
                     && !it.isExternal()
                     && (!it.isRegistered()
                             || since != null && since.plus(LONG_SILENCE).isBefore(seen.now()))) {
-                lost.add(new Loss(it.instance(), "does not reply to gossip", since));
+                lost.add(new Loss(it.instance(), CatalogWording.fate(it), since));
             }
         }
-        unreplacedCrashes(service).forEach(it -> lost.add(new Loss(it.instance(), fate(it), it.at())));
+        unreplacedCrashes(service).forEach(it -> lost.add(new Loss(it.instance(), CatalogWording.fate(it), it.at())));
         return lost;
     }
 
@@ -392,38 +320,14 @@ public final class Diagnoser {
         if (times.size() < CRASH_LOOP) {
             return Optional.empty();
         }
-        String detail =
-                "It has crashed %d times in a row in the last %d minutes.".formatted(times.size(), RECENT.toMinutes());
-        return Optional.of(new Problem(INSTANCES_LOST, service, false, service + " keeps crashing.", detail)
-                .about(List.of(service), times.get(0)));
+        return Optional.of(
+                CatalogWording.crashLoop(service, times.size(), RECENT).about(service, times.get(0)));
     }
 
     private Problem lost(String service, List<Loss> lost) {
-        Loss latest = lost.get(lost.size() - 1);
-        String name = latest.instance.name();
-        String fact = name + " " + latest.what + ".";
-        boolean isSevere = isSevere(lost, catalog.all(service));
-        Problem problem = lost.size() == 1
-                ? new Problem(INSTANCES_LOST, name, isSevere, fact, whereCallsGo(service))
-                : new Problem(
-                        INSTANCES_LOST,
-                        service,
-                        isSevere,
-                        service + " has lost " + lost.size() + " instances.",
-                        "For example, " + fact + " " + whereCallsGo(service));
-        return problem.about(List.of(service), earliest(lost));
-    }
-
-    private String whereCallsGo(String service) {
         List<CatalogEntry> called = router.select(catalog, service).entries();
-        if (called.isEmpty()) {
-            return "";
-        }
-        if (called.stream().anyMatch(it -> it.state().mayHaveStopped())) {
-            return "Calls also go to instances that are not confirmed to be running.";
-        }
-        String others = called.size() == 1 ? "instance" : called.size() + " instances";
-        return "Calls go to the other " + others + " of " + service + ".";
+        return CatalogWording.lost(service, lost, called, isSevere(lost, catalog.all(service)))
+                .about(service, earliest(lost));
     }
 
     private static @Nullable Instant earliest(List<Loss> lost) {
@@ -464,13 +368,7 @@ public final class Diagnoser {
         List<String> names =
                 lost.stream().map(it -> it.instance.service()).distinct().toList();
         return names.size() > 1 && isSevere(lost, entries)
-                ? Optional.of(new Problem(
-                                INSTANCES_LOST,
-                                zone,
-                                true,
-                                "Zone " + zone + " has lost " + lost.size() + " instances.",
-                                "They belong to " + names(names.stream()) + ".")
-                        .about(names, earliest(lost)))
+                ? Optional.of(CatalogWording.lostZone(zone, lost.size(), names).about(names, earliest(lost)))
                 : Optional.empty();
     }
 
@@ -487,13 +385,6 @@ public final class Diagnoser {
                         .isBefore(limit))
                 .map(Member::name)
                 .toList();
-        return names.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Problem(
-                        VIEWS_DIFFER,
-                        names.get(0),
-                        false,
-                        names(names.stream()) + (names.size() == 1 ? " disagrees" : " disagree") + " with this node.",
-                        "The lists of members or instances differ. The command gossip diff shows how."));
+        return names.isEmpty() ? Optional.empty() : Optional.of(CatalogWording.disagreement(names));
     }
 }

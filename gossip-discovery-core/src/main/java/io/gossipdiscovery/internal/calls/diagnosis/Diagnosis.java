@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What is wrong in a cluster, according to one node. Immutable.
  *
- * @param problems the most urgent first
+ * @param problems in the order of {@link ProblemOrder}
  * @param callGraph who calls which service, or null if the node could not ask the members
  */
 public record Diagnosis(List<Problem> problems, @Nullable CallGraph callGraph) {
@@ -56,7 +56,9 @@ public record Diagnosis(List<Problem> problems, @Nullable CallGraph callGraph) {
                 codec.optional(it.since(), Instant.EPOCH, since -> time(codec, since)),
                 text(codec, it.before()),
                 codec.list(it.services(), "", service -> text(codec, service)),
-                codec.list(it.affected(), "", caller -> text(codec, caller)));
+                codec.list(it.affected(), "", caller -> text(codec, caller)),
+                text(codec, it.service()),
+                codec.flag(it.ended()));
     }
 
     private static CallGraph graph(Codec codec, CallGraph graph) {

@@ -32,7 +32,7 @@ record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, L
 
     /** Judges the sum of all members. */
     static <T extends MemberCounts> Optional<GroupAnomaly<T>> ofAll(MemberGroup<T> all, Metric metric) {
-        return Anomaly.among(all, metric).map(it -> of(it, all.members(), List.of()));
+        return AnomalyDetector.among(all, metric).map(it -> of(it, all.members(), List.of()));
     }
 
     /**
@@ -44,29 +44,24 @@ record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, L
     static <T extends MemberCounts> Optional<GroupAnomaly<T>> ofOutliers(
             MemberGroup<T> all, Metric metric, Predicate<Anomaly> namesMember) {
         List<T> suspects = new ArrayList<>();
-        List<T> recovered = new ArrayList<>();
         for (MemberGroup<T> part : all.parts()) {
             List<T> group = part.members();
             List<T> single = group.stream()
                     .filter(it -> metric == Metric.ERRORS
                             && group.size() > 1
-                            && Anomaly.in(it.series(), it.series(), metric)
+                            && AnomalyDetector.in(it.series(), it.series(), metric)
                                     .filter(namesMember)
                                     .isPresent())
                     .toList();
-            Anomaly ofGroup =
-                    all.parts().size() == 1 ? null : Anomaly.among(part, metric).orElse(null);
-            if (ofGroup == null || standingOut(single, group, metric).isPresent()) {
-                suspects.addAll(single);
-            } else {
-                (ofGroup.hasEnded ? recovered : suspects).addAll(group);
-            }
+            boolean isWholePart = all.parts().size() > 1
+                    && AnomalyDetector.among(part, metric).isPresent()
+                    && standingOut(single, group, metric).isEmpty();
+            suspects.addAll(isWholePart ? group : single);
         }
-        List<T> together = suspects.isEmpty() ? recovered : suspects;
         // If the rest has some errors too, one part may still be far worse.
         Stream<List<T>> alone =
-                all.parts().stream().map(MemberGroup::members).filter(it -> together.contains(it.get(0)));
-        return Stream.concat(Stream.of(together), alone)
+                all.parts().stream().map(MemberGroup::members).filter(it -> suspects.contains(it.get(0)));
+        return Stream.concat(Stream.of(suspects), alone)
                 .flatMap(it -> standingOut(it, all.members(), metric).stream())
                 .findFirst();
     }
@@ -81,8 +76,8 @@ record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, L
         List<T> others =
                 all.stream().filter(it -> !ids.contains(it.member().id())).toList();
         double tolerated = some.get(0) instanceof MemberCounts.Served ? CLEARLY_BETTER : 0;
-        return Anomaly.among(MemberGroup.of(some), metric)
-                .filter(it -> areSpared(it, it.threshold.ratesOf(MemberGroup.of(others)), tolerated))
+        return AnomalyDetector.among(MemberGroup.of(some), metric)
+                .filter(it -> areSpared(it, it.threshold().ratesOf(MemberGroup.of(others)), tolerated))
                 .map(it -> of(it, some, others));
     }
 
@@ -91,18 +86,18 @@ record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, L
      * ended, and a member that has hardly had a call since does not know that yet.
      */
     private static boolean areSpared(Anomaly anomaly, List<BadCallRate> others, double tolerated) {
-        BadCallRate own = anomaly.stated;
+        BadCallRate own = anomaly.stated();
         BadCallRate meanwhile = NONE;
         for (int i = others.size() - 1; i >= 0; i--) {
             if (others.get(i).fromAge() < own.toAge()) {
                 meanwhile = meanwhile.plus(others.get(i));
             }
-            if (anomaly.threshold.isExceededBy(meanwhile)
+            if (anomaly.threshold().isExceededBy(meanwhile)
                     && meanwhile.evidenceAbove(tolerated * own.value()) > BadCallRate.LIKELY) {
                 return false;
             }
         }
-        boolean isSimilar = anomaly.threshold.isReachedBy(meanwhile) && meanwhile.value() > tolerated * own.value();
+        boolean isSimilar = anomaly.threshold().isReachedBy(meanwhile) && meanwhile.value() > tolerated * own.value();
         return !isSimilar && own.evidenceAbove(meanwhile) > SIGNIFICANT;
     }
 
@@ -111,11 +106,11 @@ record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, L
                 anomaly,
                 judged.stream()
                         .filter(it ->
-                                anomaly.threshold.rateOf(it, anomaly.age()).bad() > 0 || !others.isEmpty())
+                                anomaly.threshold().rateOf(it, anomaly.age()).bad() > 0 || !others.isEmpty())
                         .toList(),
                 others.stream()
-                        .filter(it -> anomaly.threshold
-                                        .rateOf(it, anomaly.stated.toAge())
+                        .filter(it -> anomaly.threshold()
+                                        .rateOf(it, anomaly.stated().toAge())
                                         .calls()
                                 > 0)
                         .toList());
@@ -123,6 +118,9 @@ record GroupAnomaly<T extends MemberCounts>(Anomaly anomaly, List<T> affected, L
 
     /** Returns the rate of the spared members in the stated period. */
     BadCallRate meanwhile() {
-        return BadCallRate.between(anomaly.threshold.ratesOf(MemberGroup.of(spared)), 0, anomaly.stated.toAge());
+        return BadCallRate.between(
+                anomaly.threshold().ratesOf(MemberGroup.of(spared)),
+                0,
+                anomaly.stated().toAge());
     }
 }

@@ -26,18 +26,19 @@ public final class OwnCalls {
         // Sanitize the name, because a gateway may have taken it from an untrusted request.
         String name = TextSanitizer.of(named.service());
         return Stream.of(Metric.values())
-                .flatMap(it -> Anomaly.in(series, series, it).stream())
-                .filter(it -> !it.hasEnded)
+                .flatMap(it -> AnomalyDetector.in(series, series, it).stream())
                 .map(it -> new Problem(
                         it.metric().kind,
                         name,
                         Problem.Severity.of(it.isCritical()),
-                        it.summary("calls to " + name),
-                        it.evidence(window.latestError()),
+                        CallWording.rate(it, "calls to " + name),
+                        CallWording.evidence(it, window.latestError()),
                         null,
-                        it.earlierRate(),
+                        CallWording.earlierRate(it),
                         List.of(),
-                        List.of()))
+                        List.of(),
+                        name,
+                        it.hasEnded()))
                 .toList();
     }
 }

@@ -152,20 +152,7 @@ final class Threshold {
         };
     }
 
-    private long slowMillis() {
+    long slowMillis() {
         return CallCounts.boundMillis(slowBin);
-    }
-
-    /** Says what bad calls do or did, as the end of a sentence. */
-    String verb(boolean isPast) {
-        return switch (metric) {
-            case ERRORS -> isPast ? "failed" : "fail";
-            case CLIENT_ERRORS -> (isPast ? "got" : "get") + " a client error (4xx)";
-            case REDIRECTS -> (isPast ? "were" : "are") + " redirected";
-            case LATENCY ->
-                (isPast ? "took" : "take")
-                        + " over "
-                        + (slowMillis() < 1000 ? slowMillis() + " ms" : slowMillis() / 1000 + " s");
-        };
     }
 }

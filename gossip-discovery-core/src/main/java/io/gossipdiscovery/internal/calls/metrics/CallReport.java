@@ -70,7 +70,7 @@ public record CallReport(
             this(service, series, idleMillis, latestError, "", List.of(), false);
         }
 
-        Callee withRouting(String detour, List<Fault> faults, boolean isFallbackUnreachable) {
+        public Callee withRouting(String detour, List<Fault> faults, boolean isFallbackUnreachable) {
             return new Callee(service, series, idleMillis, latestError, detour, faults, isFallbackUnreachable);
         }
 

@@ -59,7 +59,7 @@ class AnomalyTest {
         pass(limit);
 
         assertThat(anomalies()).singleElement().satisfies(it -> {
-            assertThat(it.stated.value()).isCloseTo(share, within(share / 2));
+            assertThat(it.stated().value()).isCloseTo(share, within(share / 2));
             assertThat(it.isCritical()).isEqualTo(share > 0.5);
         });
 
@@ -216,8 +216,7 @@ class AnomalyTest {
                 .flatMap(it -> ServiceAnomaly.of(
                         ServiceCounts.of(reports.stream(), any -> false).get(0), it)
                         .stream())
-                .map(it -> it.anomaly)
-                .filter(it -> !it.hasEnded)
+                .map(it -> it.anomaly())
                 .toList();
     }
 }

@@ -2,6 +2,7 @@ package io.gossipdiscovery.internal.calls.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.calls.balancer.CallSeries;
 import io.gossipdiscovery.internal.calls.balancer.CallWindow;
 import io.gossipdiscovery.internal.calls.balancer.Symptom;
@@ -23,10 +24,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -41,16 +44,18 @@ class CallSurveyTest {
     private final Map<NodeId, List<Callee>> callees = new HashMap<>();
 
     @Test
-    void inAnyGraphTheFirstOutageDependsOnNoFailingServiceOutsideItsCycle() {
+    void inAnyGraphEachFailingServiceHasOneEntryBeforeThoseOfItsCallers() {
         for (int seed = 1; seed <= 500; seed++) {
             Random random = new Random(seed);
             members.clear();
+            Set<Integer> failing = new HashSet<>();
             boolean[][] reaches = new boolean[7][7];
             for (int count = random.nextInt(1, 10); count > 0; count--) {
                 int from = random.nextInt(7);
                 int to = random.nextInt(7);
                 fail("s" + from, "s" + to);
                 reaches[from][to] = true;
+                failing.add(to);
             }
             for (int via = 0; via < 7; via++) {
                 for (int pair = 0; pair < 49; pair++) {
@@ -58,12 +63,27 @@ class CallSurveyTest {
                 }
             }
 
-            int first = Integer.parseInt(evaluate().problems().get(0).subject().substring(1));
+            List<Integer> listed = evaluate().problems().stream()
+                    .map(it -> Integer.parseInt(it.subject().substring(1)))
+                    .toList();
 
-            assertThat(IntStream.range(0, 7))
-                    .as("seed %d", seed)
-                    .allMatch(it -> !reaches[first][it] || reaches[it][first]);
+            assertThat(listed).as("seed %d", seed).containsExactlyInAnyOrderElementsOf(failing);
+            for (int i = 0; i < listed.size(); i++) {
+                int earlier = listed.get(i);
+                assertThat(listed.subList(i, listed.size()))
+                        .as("seed %d", seed)
+                        .allMatch(it -> !reaches[earlier][it] || reaches[it][earlier]);
+            }
         }
+    }
+
+    @Test
+    void aCycleIsOrderedBySeverityAndName() {
+        fail("a", "c");
+        fail("c", "b");
+        call("b", callee("a", 100, 30, 1, 0));
+
+        assertThat(evaluate().problems()).map(Problem::subject).containsExactly("b", "c", "a");
     }
 
     @Test
@@ -99,19 +119,6 @@ class CallSurveyTest {
         IntStream.range(0, 1000).forEach(it -> call("s" + it));
 
         assertThat(survey().toAsk()).hasSize(MemberSample.MAX_SIZE);
-    }
-
-    @Test
-    void aChainLeadsThroughAnyServiceOfAnApplication() {
-        fail("shop", "admin");
-        fail("orders", "stock");
-        Member orders = members.get(1);
-        List<Instance> both = List.of(orders.instances().get(0), Instance.of("admin", "admin", "10.0.0.2", 81));
-        members.set(1, orders.withMetadata(new NodeMetadata(2, new TreeMap<>(), both)));
-
-        assertThat(evaluate().problems())
-                .map(it -> it.subject() + " " + it.affected())
-                .containsExactly("stock [orders, shop]");
     }
 
     @Test

@@ -69,24 +69,29 @@ class DiagnoserTest {
     }
 
     @Test
-    void aChainIsOneOutageWithTheTimeOfItsFault() {
+    void eachServiceOfAChainHasAnEntryWithTheTimeOfItsFault() {
         work("shop-1 orders", "orders-1 billing", "billing-1 tax");
         Instant fault = now;
 
         fail("shop-1 orders", "orders-1 billing", "billing-1 tax");
         pass(4);
 
+        assertThat(diagnose()).map(Problem::subject).containsExactly("tax", "billing", "orders");
+        assertThat(diagnose().get(1).detail())
+                .isEqualTo("That is 8 of 8. 8 of its 18 calls to tax failed. This affects orders.");
         assertThat(diagnose())
-                .containsExactly(new Problem(
+                .startsWith(new Problem(
                         CALLS_FAIL,
                         "tax",
                         Problem.Severity.CRITICAL,
                         "100 % of the calls to tax fail.",
-                        "That is 8 of 8. This affects billing. Further up, 100 % of the calls to orders fail.",
+                        "That is 8 of 8. This affects billing.",
                         fault,
                         "0 %",
                         List.of("tax"),
-                        List.of("billing", "orders", "shop")));
+                        List.of("billing"),
+                        "tax",
+                        false));
         routes.replaceAll((route, outcome) -> Outcome.SUCCESS);
         pass(11);
         assertThat(diagnose()).noneMatch(Problem::affectsCalls);
@@ -115,7 +120,7 @@ class DiagnoserTest {
         assertThat(texts())
                 .containsExactly(
                         "100 % of the calls from orders to billing fail (since 2030-01-01T00:01:00Z; before: 0 %). That is 10 of 10."
-                                + " Of the calls from shop and cart, 0 % fail. Further up, 100 % of the calls to orders fail.");
+                                + " Of the calls from shop and cart, 0 % fail. 100 % of the calls to orders fail.");
         assertThat(survey().callGraph().edges())
                 .filteredOn(it -> it.service().equals("billing"))
                 .allMatch(it -> it.faults().isEmpty());
@@ -157,23 +162,23 @@ class DiagnoserTest {
         pass(60);
 
         assertThat(texts())
-                .containsExactly(
+                .startsWith(
                         "100 % of the recent calls to tax failed (since 2030-01-01T00:01:00Z; before: 0 %). That is 4 of 4."
-                                + " No call has followed, as with an open circuit breaker. This affects orders. Further up, 100 % of the calls to orders fail.");
+                                + " No call has followed, as with an open circuit breaker. This affects orders.");
     }
 
     @Test
-    void aToleratedFailureIsNotTakenForTheCauseOfALaterOne() {
-        work("shop-1 orders", "orders-1 tax", "cart-1 tax");
-        fail("orders-1 tax", "cart-1 tax");
-        pass(60);
+    void aCurrentEntryComesBeforeAnEndedOneAndHasTheRegisteredSpelling() {
+        work("shop-1 ORDERS", "orders-1 tax");
+        fail("shop-1 ORDERS", "orders-1 tax");
+        pass(20);
 
-        fail("shop-1 orders");
-        pass(5);
+        routes.put(List.of("orders-1", "tax"), Outcome.SUCCESS);
+        pass(15);
 
         assertThat(diagnose())
-                .map(it -> it.subject() + " " + it.affected())
-                .containsExactly("orders [shop]", "tax [orders, cart]");
+                .map(Problem::subject, Problem::ended)
+                .containsExactly(tuple("orders", false), tuple("tax", true));
     }
 
     @Test
@@ -184,7 +189,9 @@ class DiagnoserTest {
         hanging.add(List.of("orders-1", "tax"));
         pass(10);
 
-        assertThat(diagnose()).map(Problem::kind, Problem::subject).containsExactly(tuple(CALLS_SLOW, "tax"));
+        assertThat(diagnose())
+                .map(Problem::kind, Problem::subject)
+                .containsExactly(tuple(CALLS_SLOW, "tax"), tuple(CALLS_FAIL, "orders"));
     }
 
     @Test
@@ -204,7 +211,7 @@ class DiagnoserTest {
     }
 
     @Test
-    void aServiceWithClientErrorsIsTheOriginOfTheErrorsAboveIt() {
+    void aServiceWithClientErrorsKeepsItsOwnSeverityAndComesBeforeItsFailingCaller() {
         work("shop-1 orders", "orders-1 tax");
         fail("shop-1 orders");
         routes.put(List.of("orders-1", "tax"), Outcome.CLIENT_ERROR);
@@ -212,7 +219,9 @@ class DiagnoserTest {
 
         assertThat(diagnose())
                 .map(Problem::summary, Problem::affectsCalls)
-                .containsExactly(tuple("100 % of the calls to tax get a client error (4xx).", true));
+                .containsExactly(
+                        tuple("100 % of the calls to tax get a client error (4xx).", false),
+                        tuple("100 % of the calls to orders fail.", true));
     }
 
     @Test
@@ -222,13 +231,13 @@ class DiagnoserTest {
         fail("shop-1 orders", "orders-1 tax");
         for (int i = 0; i < 100; i++) {
             pass(7);
-            assertThat(diagnose()).map(Problem::since).containsExactly(fault);
+            assertThat(diagnose()).map(Problem::since).containsExactly(fault, fault);
         }
         pass(300);
 
         assertThat(diagnose())
                 .map(Problem::summary, Problem::since, Problem::before)
-                .containsExactly(tuple("100 % of the calls to tax fail.", null, ""));
+                .startsWith(tuple("100 % of the calls to tax fail.", null, ""));
     }
 
     @Test
@@ -307,7 +316,7 @@ class DiagnoserTest {
     }
 
     @Test
-    void aMisspelledNameComesAfterARealOutage() {
+    void aMisspelledNameIsListedBesideARealOutage() {
         work("orders-1 tax");
         fail("orders-1 tax");
         pass(60);
@@ -315,8 +324,8 @@ class DiagnoserTest {
         fail("shop-1 biling");
         pass(4);
 
-        assertThat(diagnose()).map(Problem::subject).containsExactly("tax", "biling");
-        assertThat(texts().get(1)).endsWith("Did you mean billing?");
+        assertThat(diagnose()).map(Problem::subject).containsExactly("biling", "tax");
+        assertThat(texts().get(0)).endsWith("Did you mean billing?");
     }
 
     @Test

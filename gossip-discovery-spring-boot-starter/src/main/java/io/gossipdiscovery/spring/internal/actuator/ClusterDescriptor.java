@@ -44,7 +44,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param calls statistics about this application's calls to each instance. They change with every
  *     call, so they are always included and do not affect {@code version}
  * @param settings versions and settings of all members, if the request asks for them
- * @param diagnosis what is wrong in the whole cluster, the most urgent first, if the request asks
+ * @param diagnosis what is wrong in the whole cluster, if the request asks
  *     for the calls
  * @param callGraph who calls which service in the whole cluster, if the request asks for it
  */

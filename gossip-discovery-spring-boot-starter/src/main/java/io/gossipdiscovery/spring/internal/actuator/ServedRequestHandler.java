@@ -19,6 +19,7 @@ import org.springframework.boot.actuate.endpoint.web.WebServerNamespace;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 
@@ -69,7 +70,11 @@ public abstract class ServedRequestHandler<C extends Observation.Context>
                 METHODS.contains(method) ? method : "",
                 route == null ? "" : route,
                 status,
-                error == null ? "" : error.getClass().getSimpleName());
+                error == null
+                        ? ""
+                        : NestedExceptionUtils.getMostSpecificCause(error)
+                                .getClass()
+                                .getSimpleName());
     }
 
     @Override
@@ -83,10 +88,10 @@ public abstract class ServedRequestHandler<C extends Observation.Context>
         }
     }
 
+    /** Returns the path of each endpoint, because the application's controllers may share Actuator's base path. */
     private static Stream<String> pathsOf(PathMappedEndpoints endpoints) {
-        String base = endpoints.getBasePath();
         return Stream.concat(
-                base.length() > 1 ? Stream.of(base) : endpoints.getAllPaths().stream(),
+                endpoints.getAllPaths().stream(),
                 endpoints.getAdditionalPaths(WebServerNamespace.SERVER, EndpointId.of("health")).stream());
     }
 

@@ -79,7 +79,7 @@ class CallGraphEndpointTest {
         for (ConfigurableApplicationContext it : all) {
             await().atMost(LIMIT).untilAsserted(() -> {
                 assertThat(diagnosis(it, "[*].affected[*]")).containsExactly("orders", "shop", "gateway");
-                assertThat(diagnosis(it, "[*].subject")).containsExactly("stock");
+                assertThat(diagnosis(it, "[*].subject")).startsWith("stock", "orders", "shop");
             });
         }
         assertThat(JsonPath.<List<String>>read(get(all.get(3), ""), "$.problems"))

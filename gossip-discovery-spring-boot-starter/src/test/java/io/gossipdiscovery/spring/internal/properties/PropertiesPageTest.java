@@ -44,7 +44,8 @@ class PropertiesPageTest {
     /** The tables of the page. A property belongs to the last one that matches it. */
     private static final List<Pattern> SECTIONS = List.of(
             Pattern.compile(".*"),
-            Pattern.compile(".*\\.(health|load-balancer(?!\\.fallback)|shutdown|order|preset|security\\.mode)(\\..*)?"),
+            Pattern.compile(
+                    ".*\\.(health|load-balancer(?!\\.(enabled|fallback))|shutdown|order|preset|security\\.mode)(\\..*)?"),
             TIMING,
             Pattern.compile("(?!.*\\.dissemination\\.(fan-out|interval|mode))" + TIMING));
 

@@ -83,7 +83,7 @@ class CallsCommandTest {
                 .containsOnlyOnce("This affects")
                 .containsSubsequence(
                         "100 % of the calls to stock fail",
-                        "This affects orders.", "Further up, 100 % of the calls to orders fail.");
+                        "This affects orders.", "100 % of the calls to orders fail.");
     }
 
     @Test

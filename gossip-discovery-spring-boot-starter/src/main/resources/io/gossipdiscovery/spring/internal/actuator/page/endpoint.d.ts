@@ -321,6 +321,8 @@ export interface Problem {
     before: string;
     services: string[];
     affected: string[];
+    service: string;
+    ended: boolean;
 }
 
 export type ProblemKind =

@@ -109,6 +109,7 @@ export interface Sentence {
     fact: string | Drawing;
     effect?: string | Drawing;
     isAlarm?: boolean; // whether calls fail, or are likely to
+    isWarning?: boolean;
     problem?: json.Problem; // the one that it tells
 }
 

@@ -100,10 +100,7 @@ export function colorOf(report, service) {
     const isFailing = callsTo(report, service)?.failing;
     /** @param {string[]} names */
     const hasService = names => names.some(name => isSameName(name, service));
-    const problem =
-        diagnosis.find(it => isAboutCalls(it) && hasService(it.services)) ??
-        // A problem names only the deepest service of a chain.
-        diagnosis.find(it => isFailing && hasService(it.affected));
+    const problem = diagnosis.find(it => isAboutCalls(it) && hasService(it.services));
     return problem?.severity === 'CRITICAL' ? 'danger' : problem || isFailing ? 'caution' : '';
 }
 

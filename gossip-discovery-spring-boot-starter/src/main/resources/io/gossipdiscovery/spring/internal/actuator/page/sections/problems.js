@@ -1,7 +1,7 @@
-/* Presents the node's diagnosis. Its first problem is the headline, and the section "Problems" has the others. */
+/* Presents the node's diagnosis. The section "Problems" has the entries that the headline does not tell. */
 
 import { isAboutCalls } from '../facts/call-graph.js';
-import { capitalize, clock } from '../facts/text.js';
+import { capitalize, clock, listOf } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 import { MAX_LINES } from './not-called.js';
 
@@ -15,25 +15,61 @@ import { MAX_LINES } from './not-called.js';
  */
 const WITH_OWN_SECTION = ['NO_INSTANCE', 'INSTANCES_LOST', 'VIEWS_DIFFER', 'CALLS_UNKNOWN'];
 
+/** The headline names at most this many services, and counts the others. */
+const MAX_NAMES = 6;
+
+/** @param {Problem} problem */
+function hasRow({ severity, kind }) {
+    return severity === 'CRITICAL' || !WITH_OWN_SECTION.includes(kind);
+}
+
 /**
  * @param {View} view
  * @param {Problem} [told] the problem that the headline tells
  */
 export function drawProblems({ problems, cluster }, told) {
-    const rest = problems.filter(it => it !== told && (it.severity === 'CRITICAL' || !WITH_OWN_SECTION.includes(it.kind)));
+    const rest = problems.filter(it => it !== told && hasRow(it));
+    // Critical entries may follow the warnings of the services that they call, and are never cut off.
+    const shown = rest.filter((it, i) => i < MAX_LINES || it.severity === 'CRITICAL');
     return rest.length > 0 && html`
         <section aria-labelledby="problems">
             <h2 id="problems">${told ? 'Other problems' : 'Problems'}</h2>
             <ul class="rows">
-                ${rest.slice(0, MAX_LINES).map(it => html`
+                ${shown.map(it => html`
                     <li key=${`${it.kind} ${it.subject}`}>
                         <span class="what">${drawShape(it.severity === 'CRITICAL' ? 'down' : 'suspect')}<b>${it.subject}</b></span>
                         <span class="why">${problemSentence(it, cluster).fact} <span class="soft">${problemSentence(it, cluster).effect}</span></span>
                         <span class="who">${it.severity === 'CRITICAL' && isAboutCalls(it) && 'affects calls now'}</span>
                     </li>`)}
             </ul>
-            ${rest.length > MAX_LINES && html`<p class="soft">${rest.length - MAX_LINES} more. The search finds them.</p>`}
+            ${rest.length > shown.length && html`<p class="soft">${rest.length - shown.length} more. The search finds them.</p>`}
         </section>`;
+}
+
+/**
+ * Counts and names the services if several have a problem now, and otherwise tells one entry. An entry about
+ * this node or a whole zone is always told if it is the first.
+ *
+ * @param {Problem[]} problems at least one
+ * @param {Cluster} cluster
+ * @returns {Sentence}
+ */
+export function headlineOf(problems, cluster) {
+    // A planned stop or a crash that others have absorbed stays listed for long, and must not blur a new outage.
+    const current = problems.filter(it => it.service && !it.ended && hasRow(it));
+    const services = [...new Map(current.map(it => [it.service.toLowerCase(), it.service])).values()];
+    if (!problems[0].service) {
+        return problemSentence(problems[0], cluster);
+    }
+    if (services.length < 2) {
+        return problemSentence(current[0] ?? problems[0], cluster);
+    }
+    const names = services.length > MAX_NAMES ? [...services.slice(0, MAX_NAMES - 1), `${services.length - MAX_NAMES + 1} others`] : services;
+    return {
+        fact: `${services.length} services have problems: ${listOf(names)}.`,
+        isAlarm: problems.some(it => it.severity === 'CRITICAL'),
+        isWarning: true,
+    };
 }
 
 /**
@@ -50,7 +86,7 @@ export function problemSentence(problem, cluster) {
     const when = [since && `since ${clock(Date.parse(since))}`, before && `before: ${before}`].filter(Boolean).join('; ');
     const effect = `${when && `${capitalize(when)}. `}${detail}`.replaceAll(' %', '\u00a0%');
     const parts = words.flatMap((word, i) => [i > 0 && ' ', i === at ? drawSubject(problem, cluster) : word]);
-    return { fact: html`${parts}.`, effect, isAlarm: severity === 'CRITICAL', problem };
+    return { fact: html`${parts}.`, effect, isAlarm: severity === 'CRITICAL', isWarning: true, problem };
 }
 
 /**

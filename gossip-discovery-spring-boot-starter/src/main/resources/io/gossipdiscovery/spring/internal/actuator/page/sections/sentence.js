@@ -1,4 +1,4 @@
-/* The top of the page: the first problem of the node's diagnosis, or else what is going on. */
+/* The top of the page: the problems of the node's diagnosis, or else what is going on. */
 
 import { absentState } from '../facts/absent.js';
 import { measuredText } from '../facts/call-graph.js';
@@ -7,15 +7,15 @@ import { similarService } from '../facts/search.js';
 import { STATES, stateText } from '../facts/states.js';
 import { clock, clockWithSeconds, duration, listOf, SECOND } from '../facts/text.js';
 import { html } from '../lib/draw.js';
-import { problemSentence } from './problems.js';
+import { headlineOf } from './problems.js';
 import { foundSitesSentence } from './sites.js';
 
 /** @import { Cluster, Sentence, View } from '../types.js' */
 
 /** @param {Sentence} sentence its effect is not announced, because the counts in it change all the time */
-export function drawSentence({ fact, effect, isAlarm, problem }) {
+export function drawSentence({ fact, effect, isAlarm, isWarning }) {
     return html`
-        <h1 class=${isAlarm ? 'alarm' : problem ? 'amber' : ''}>
+        <h1 class=${isAlarm ? 'alarm' : isWarning ? 'amber' : ''}>
             <span class="fact" aria-live="polite">${fact}</span> <span class="soft">${effect}</span>
         </h1>`;
 }
@@ -28,12 +28,12 @@ export function drawSentence({ fact, effect, isAlarm, problem }) {
  */
 export function findSentence(view) {
     // A service may lack a fallback on purpose, which must not occupy the headline for ever.
-    const first = view.problems.find(it => it.kind !== 'FALLBACK_UNREACHABLE');
+    const problems = view.problems.filter(it => it.kind !== 'FALLBACK_UNREACHABLE');
     // A search answers its own question, unless the problem is urgent or there is nothing else to say.
-    const isTold = first && (!view.query || first.severity === 'CRITICAL' || !view.instances.length);
+    const isTold = problems.length > 0 && (!view.query || problems.some(it => it.severity === 'CRITICAL') || !view.instances.length);
     return (
         noConnection(view) ??
-        (isTold ? problemSentence(first, view.cluster) : undefined) ??
+        (isTold ? headlineOf(problems, view.cluster) : undefined) ??
         (view.query ? searchResult(view) : undefined) ??
         rolloutProgress(view) ??
         allWell(view)
