@@ -95,7 +95,8 @@
         <archunit.version>1.5.0</archunit.version>
         <pcollections.version>5.0.0</pcollections.version>
         <dnsjava.version>3.7.1</dnsjava.version>
-        <palantir-java-format.version>2.103.0</palantir-java-format.version>
+        <!-- The last that runs on JDK 17. -->
+        <error-prone.version>2.42.0</error-prone.version>
         <nullaway.version>0.12.12</nullaway.version>
 
         <!-- What we build with. -->
