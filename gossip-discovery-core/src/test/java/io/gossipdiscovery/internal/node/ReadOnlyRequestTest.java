@@ -163,8 +163,8 @@ class ReadOnlyRequestTest {
                         List.of(new CallGraph.ServedMetrics("v", figures)),
                         List.of())),
                 List.of(new CallGraph.UncountedEdge("c", "u", 2)));
-        UnaryOperator<String> problemBytes = more ->
-                group("0846414c4c4241434b" + "01730101610162" + "01" + timeBytes + "0130" + "010173" + "010163" + more);
+        UnaryOperator<String> problemBytes = more -> group("0846414c4c4241434b" + "01730101610162" + "01" + timeBytes
+                + "0130" + "010173" + "010163" + "0573746f636b" + "01" + more);
         UnaryOperator<String> edgeBytes =
                 more -> group("016301730201090807060504030201" + timeBytes + "01" + group("016902" + more) + more);
 

@@ -185,7 +185,7 @@ final class CallWording {
             all.add("Of the calls from %s, %s %s."
                     .formatted(others, called.meanwhile().percentage(), verb(it.anomaly(), false)));
         } else if (!it.affected().isEmpty()) {
-            all.add("This affects " + names(it.callers().stream()) + ".");
+            all.add((it.hasEnded() ? "This affected " : "This affects ") + names(it.callers().stream()) + ".");
         }
         all.remove("");
         return all;

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls from shop to orders and from orders to stock fail. Those from shop to cart work. */
@@ -73,14 +74,13 @@ class CallsCommandTest {
     }
 
     @Test
-    void aReadOnlyKeyShowsAllCallsAndTheLikelyCauseFirst() {
+    void aReadOnlyKeyShowsAllCallsAndAServiceBeforeItsCaller() {
         Result result = cluster.runWithKey(cluster.run("read-only-key").out().strip(), "calls");
 
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.out())
                 .containsPattern("orders +1 +stock +\\d+ +\\d+ +0 +6\\d ms +2\\S+Z +failing")
                 .containsPattern("shop +1 +cart +\\d+ +0 +0 +6\\d ms +2\\S+Z\\R")
-                .containsOnlyOnce("This affects")
                 .containsSubsequence(
                         "100 % of the calls to stock fail",
                         "This affects orders.", "100 % of the calls to orders fail.");
@@ -214,16 +214,22 @@ class CallsCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"services", "services stock", "services shop", "explain stock", "explain orders", "calls --all"})
-    void otherCommandsReportFailingCalls(String command) {
+    @CsvSource({
+        "services, stock",
+        "services stock, stock",
+        "services shop, orders",
+        "explain stock, stock",
+        "explain orders, stock",
+        "calls --all, stock"
+    })
+    void otherCommandsReportFailingCalls(String command, String first) {
         Result result = cluster.run(command.split(" "));
 
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.out().lines().filter(it -> it.contains("of the calls")))
                 .first()
                 .asString()
-                .startsWith("100 % of the calls to stock fail");
+                .startsWith("100 % of the calls to " + first + " fail");
     }
 
     @ParameterizedTest
