@@ -212,7 +212,6 @@
                         <EUREKA_CLIENT_ENABLED>false</EUREKA_CLIENT_ENABLED>
                         <SPRING_CLOUD_GATEWAY_SERVER_WEBFLUX_ENABLED>false</SPRING_CLOUD_GATEWAY_SERVER_WEBFLUX_ENABLED>
                         <SPRING_CLOUD_GATEWAY_SERVER_WEBMVC_ENABLED>false</SPRING_CLOUD_GATEWAY_SERVER_WEBMVC_ENABLED>
-                        <SPRING_CLOUD_LOADBALANCER_RETRY_ENABLED>false</SPRING_CLOUD_LOADBALANCER_RETRY_ENABLED>
                     </environmentVariables>
                 </configuration>
                 <executions>

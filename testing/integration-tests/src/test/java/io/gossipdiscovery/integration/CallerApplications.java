@@ -103,8 +103,11 @@ final class CallerApplications {
                     .filter((request, next) -> {
                         try {
                             return next.handle(request);
-                        } catch (ResourceAccessException e) {
-                            if (request.method() != HttpMethod.GET) {
+                        } catch (RuntimeException e) {
+                            // Spring Boot 3 wraps the exception.
+                            boolean hasNoResponse = e instanceof ResourceAccessException
+                                    || e.getCause() instanceof ResourceAccessException;
+                            if (request.method() != HttpMethod.GET || !hasNoResponse) {
                                 throw e;
                             }
                             return next.handle(request);

@@ -132,7 +132,7 @@ final class CallWording {
                                     .quantileMillis(0.95))));
         }
         if (it.hasEnded()) {
-            text.append(". This no longer holds for the latest ones");
+            text.append(". The latest ones no longer ").append(verb(it, false));
         } else if (it.state() == Anomaly.State.IDLE && latestError != null) {
             text.append(". No call has followed, as with an open circuit breaker");
         }
