@@ -46,6 +46,7 @@ public final class Benchmarks {
         all.put("partition", List.of(new Partition(32)));
         all.put("idle", List.of(new IdleTraffic(10), new IdleTraffic(32), new IdleTraffic(100)));
         all.put("1000-nodes", List.of(new LargeCluster(1_000)));
+        all.put("start", List.of(Overload.byStart(50)));
         all.put("overload", List.of(Overload.byStart(500), Overload.byStarvation(200)));
         all.put("outlier", List.of(new FaultyInstance()));
         for (Discovery discovery : Discovery.values()) {

@@ -14,7 +14,8 @@ public final class UrlParts {
     private static final Pattern WORD = Pattern.compile("\\w[\\w.-]*");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9.-]+");
     private static final Pattern IPV6 = Pattern.compile("[0-9A-Fa-f.]*:[0-9A-Fa-f:.]*");
-    private static final Pattern IPV4 = Pattern.compile("((0|[1-9]\\d{0,2})\\.){3}(0|[1-9]\\d{0,2})");
+    private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
+    private static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
 
     /**
      * Matches host names that end in a number, such as 2130706433 or 0177.0.0.1, which resolvers
@@ -51,12 +52,13 @@ public final class UrlParts {
      * leading zeros, or an IPv6 address without brackets and scope.
      */
     public static boolean isHost(String host) {
+        if (IPV4.matcher(host).matches()) {
+            return true;
+        }
         if (IPV6.matcher(host).matches()) {
             return isUriHost("[" + host + "]");
         }
-        return isServiceName(host)
-                && (IPV4.matcher(host).matches()
-                        || !ENDS_IN_NUMBER.matcher(host).matches());
+        return isServiceName(host) && !ENDS_IN_NUMBER.matcher(host).matches();
     }
 
     /** Returns whether the text can be the scheme of a network protocol (RFC 3986 §3.1). */

@@ -46,6 +46,39 @@ class FormationTest {
     }
 
     @RandomSeeds(5)
+    void busyNodesThatStartTogetherNeitherWaitLongNorFloodTheSeed(long seed) {
+        SimCluster cluster = startFiftyBusyNodes(seed, Duration.ofMillis(1));
+
+        cluster.runUntil(cluster::converged, Duration.ofMillis(800));
+
+        assertThat(Scenario.traffic(cluster).udpPackets()).isLessThan(50 * 21);
+    }
+
+    /** A node needs two syncs. Each lifeline to a neighbour that is soon replaced would add two packets. */
+    @RandomSeeds(5)
+    void nodesOpenFewConnectionsWhileTheirMemberListsAreIncomplete(long seed) {
+        SimCluster cluster = startFiftyBusyNodes(seed, Duration.ofMillis(3));
+
+        cluster.runUntil(cluster::converged, Duration.ofSeconds(5));
+
+        assertThat(Scenario.traffic(cluster).tcpPackets()).isLessThan(50 * 7);
+    }
+
+    /** A cold JVM takes milliseconds for each step of work, so its timers are late and the seed falls behind. */
+    private static SimCluster startFiftyBusyNodes(long seed, Duration step) {
+        SimCluster cluster =
+                SimCluster.of(50).seed(seed).scenario("cold start").seeds(0).build();
+        for (int node : range(0, 50)) {
+            cluster.in(Duration.ofMillis(10L * node), () -> {
+                cluster.start(node);
+                cluster.limitCpu(node, step);
+            });
+        }
+        cluster.runFor(Duration.ofMillis(500));
+        return cluster;
+    }
+
+    @RandomSeeds(5)
     void aCrashIsNoticedRightAfterManyNodesHaveStarted(long seed) {
         SimCluster cluster =
                 SimCluster.of(50).seed(seed).scenario("early crash").seeds(0).build();

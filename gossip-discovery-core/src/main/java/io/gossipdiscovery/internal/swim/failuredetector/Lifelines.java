@@ -98,14 +98,27 @@ final class Lifelines {
             firstChangeNanos = context.now();
             updateIn(UPDATE_DELAY_NANOS);
         }
-        boolean mayWait = context.now() - firstChangeNanos < MAX_JOIN_BURST_WAIT_NANOS;
-        if (members.join().isGrowing() && change.before() == null && mayWait) {
+
+        if (members.join().isGrowing() && change.before() == null && mayWait()) {
             updateIn(2 * UPDATE_DELAY_NANOS + JOIN_BURST_DELAY_NANOS * members.clusterSize());
         }
     }
 
+    private boolean mayWait() {
+        return context.now() - firstChangeNanos < MAX_JOIN_BURST_WAIT_NANOS;
+    }
+
     private void updateIn(long delayNanos) {
-        context.timers().set(update, delayNanos, this::update);
+        context.timers().set(update, delayNanos, this::updateIfComplete);
+    }
+
+    /** The neighbours in an incomplete member list would soon be replaced, at the cost of two connections each. */
+    private void updateIfComplete() {
+        if (members.join().lacksMembers() && mayWait()) {
+            updateIn(UPDATE_DELAY_NANOS);
+        } else {
+            update();
+        }
     }
 
     private void update() {

@@ -60,6 +60,7 @@ public final class JoinProgress {
     private final Timer rejoinTimeout = new Timer();
     private boolean isRejoining;
     private boolean hasMatchedAPeer;
+    private boolean hasMatchedSinceArrival;
     private boolean hasSynced;
     private int catchUpPingsLeft;
 
@@ -113,6 +114,14 @@ public final class JoinProgress {
     }
 
     /**
+     * Returns whether the member list is probably incomplete. That is the case during this node's join, and in a
+     * growing cluster if the list has not matched a peer's since the last member arrived.
+     */
+    public boolean lacksMembers() {
+        return !hasViewOfPeer() || isGrowing() && !hasMatchedSinceArrival;
+    }
+
+    /**
      * Returns whether this node still asks a seed for members that it may have missed. It does so
      * for a while after it has found its first peer, and while the cluster grows.
      */
@@ -142,6 +151,7 @@ public final class JoinProgress {
      */
     public void viewMatched() {
         hasMatchedAPeer = true;
+        hasMatchedSinceArrival = true;
         catchUpPingsLeft = Math.min(catchUpPingsLeft, LAST_CATCH_UP_PINGS);
         endRejoin();
     }
@@ -165,6 +175,7 @@ public final class JoinProgress {
 
     /** Records that the first metadata of a member has arrived. */
     void memberArrived() {
+        hasMatchedSinceArrival = false;
         joinBursts.memberArrived(members.clusterSize());
     }
 }

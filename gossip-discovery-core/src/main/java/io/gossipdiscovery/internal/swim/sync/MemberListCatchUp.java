@@ -13,8 +13,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Completes the member list after this node joins, or while many nodes start.
  *
- * <p>This node periodically asks a seed for the hash of the seed's member list. A different hash
- * triggers a sync. While many nodes start, the sync waits until the hash stops changing.
+ * <p>This node polls a seed for the hash of the seed's member list. A different hash triggers a sync. While many
+ * nodes start, the sync waits until the hash stops changing.
+ *
+ * <p>The seed is the bottleneck of such a start, so its replies pace the polling: the pause before the next ping
+ * begins only when the seed has answered the previous ping or sync.
  */
 final class MemberListCatchUp {
     /**
@@ -36,17 +39,16 @@ final class MemberListCatchUp {
     private static final int MAX_POSTPONEMENTS = 5;
 
     /**
-     * After joining, this node pings a seed repeatedly to compare their member lists. Each
-     * unanswered ping doubles the pause before the next one, at most this many times.
+     * A process that is short of CPU time polls less often, but pauses at most this long for each member that it knows.
+     * Every JVM is busy while it starts, and the polling of a small cluster costs too little to wait seconds for that.
      */
-    private static final int MAX_BACKOFF = 3;
+    private static final long MAX_BUSY_NANOS_PER_MEMBER = 5_000_000L;
 
     private final SwimContext context;
     private final MemberList members;
     private final PacketSender sender;
     private final Joiner joiner;
     private final Timer round = new Timer();
-    private int backoff;
 
     /**
      * The member that was last pinged for the hash of its member list, or null once it has replied.
@@ -70,7 +72,7 @@ final class MemberListCatchUp {
     void start() {
         members.join().startCatchUp();
         if (!round.isSet()) {
-            scheduleRound();
+            startRoundIn(pauseNanos());
         }
     }
 
@@ -91,32 +93,51 @@ final class MemberListCatchUp {
                 !areEqual && members.join().isGrowing() && viewHash != lastHash && postponements < MAX_POSTPONEMENTS;
         postponements = mustWait ? postponements + 1 : 0;
         lastHash = viewHash;
-        return !areEqual && !mustWait;
+
+        boolean mustSync = !areEqual && !mustWait;
+        startRoundIn(mustSync ? replyTimeoutNanos() : pauseNanos());
+        return mustSync;
     }
 
-    private void scheduleRound() {
-        long pauseNanos = (context.config().nanos(SYNC_INTERVAL) << backoff) / ROUNDS_PER_INTERVAL;
-        pauseNanos = pauseNanos * Math.max(SMALL_CLUSTER, ViewDigest.metadataCount(members)) / SMALL_CLUSTER;
-        context.timers()
-                .set(
-                        round,
-                        context.withJitter(Math.max(pauseNanos, context.timers().busyNanos())),
-                        this::round);
+    /** Resumes the polling, which pauses while a sync waits for its reply. */
+    void syncAnswered() {
+        if (round.isSet() && asked == null) {
+            startRoundIn(pauseNanos());
+        }
+    }
+
+    private long pauseNanos() {
+        int size = ViewDigest.metadataCount(members);
+        long usualNanos = context.config().nanos(SYNC_INTERVAL)
+                / ROUNDS_PER_INTERVAL
+                * Math.max(SMALL_CLUSTER, size)
+                / SMALL_CLUSTER;
+        return Math.max(usualNanos, Math.min(context.timers().busyNanos(), size * MAX_BUSY_NANOS_PER_MEMBER));
+    }
+
+    private long replyTimeoutNanos() {
+        return pauseNanos()
+                + Math.max(
+                        context.config().nanos(SYNC_INTERVAL), context.timers().busyNanos());
+    }
+
+    private void startRoundIn(long nanos) {
+        context.timers().set(round, context.withJitter(nanos), this::round);
     }
 
     private void round() {
         if (!members.join().isCatchingUp() || !members.self().isLive()) {
             return;
         }
-        backoff = asked == null ? 0 : Math.min(backoff + 1, MAX_BACKOFF);
-        scheduleRound();
         if (members.live().isEmpty()) {
+            startRoundIn(pauseNanos());
             return;
         }
+        startRoundIn(replyTimeoutNanos());
         members.join().catchUpPingSent();
         TrackedMember any = members.sample(1, member -> true).get(0);
         // Leave a seed alone that has not replied. It is unreachable, or busy with other new nodes.
-        TrackedMember partner = backoff > 0 ? any : joiner.firstLiveSeed().orElse(any);
+        TrackedMember partner = asked != null ? any : joiner.firstLiveSeed().orElse(any);
         asked = partner.id();
         sender.pingWithoutProbe(partner, false);
     }

@@ -258,6 +258,7 @@ public final class Sync {
         if (exchange != null && !membership.localMember().isLeaving()) {
             if (exchange.isAnsweredBy(packet, reply)) {
                 join.syncAnswered();
+                catchUp.syncAnswered();
                 // The member list is now up to date. If this node was waiting for that before
                 // refuting a suspicion, let it refute now. The answer sent below then already says
                 // that this node is alive.
