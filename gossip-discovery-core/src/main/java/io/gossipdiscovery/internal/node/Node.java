@@ -423,8 +423,12 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         if (swim.joinState().hasPeer() && firstPeer.complete(null)) {
             threads.background().execute(this::firstPeerFound);
         }
-        if (join.update(swim.expectsMembers(), swim.hasViewOfPeer())) {
-            joined.complete(null);
+        if (join.update(swim.expectsMembers(), swim.hasViewOfPeer()) && joined.complete(null)) {
+            log.info(
+                    "Node {} joined cluster '{}', which has {} members",
+                    view.self().address(),
+                    config.cluster(),
+                    swim.peers() + 1);
         }
         started.complete(null);
         problems.update(System.nanoTime());

@@ -50,7 +50,7 @@ class JoinTrackerTest {
 
     @Test
     void aNodeOnTheOnlySeedMachineMayHaveAPeerAtAnotherPort() {
-        seeds = List.of(Seeds.lookUp("10.0.0.1"));
+        seeds = Seeds.lookUpEach(List.of("10.0.0.1"));
 
         tracker.update(false, false);
 

@@ -62,9 +62,9 @@ record HostSeed(String host, int port) implements SeedSource {
                 : IntStream.of(port);
     }
 
-    /** Returns whether the host is an IP address, which needs no lookup. */
-    boolean isLiteral() {
-        return LITERAL.matcher(host).matches();
+    /** Returns whether a seed is an IP address, which needs no lookup. */
+    static boolean isLiteral(SeedSource source) {
+        return source instanceof HostSeed seed && LITERAL.matcher(seed.host).matches();
     }
 
     @Override

@@ -2,8 +2,8 @@ package io.gossipdiscovery.internal.transport.seeds;
 
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.model.Address;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -24,12 +24,23 @@ public record SeedLookup(String source, List<Address> addresses, String failure,
                 source.toString(), addresses, failure, source instanceof HostSeed it && it.hasAnyDefaultPort());
     }
 
+    static SeedLookup pending(SeedSource source) {
+        return of(source, List.of(), "no answer yet");
+    }
+
     /** Returns the addresses that are still missing, given those that have been reached. */
     public List<Address> missing(Predicate<Address> isReached) {
-        Function<Address, Address> target = it -> isAnyPort ? it.withPort(DefaultSeeds.FIRST_PORT) : it;
-        Set<Address> reached = addresses.stream().filter(isReached).map(target).collect(Collectors.toSet());
+        return missingGroups(isReached).stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns the missing addresses in groups. A group is one address, or the default ports of one host in order. */
+    public List<List<Address>> missingGroups(Predicate<Address> isReached) {
+        Function<Address, Address> group = it -> isAnyPort ? it.withPort(DefaultSeeds.FIRST_PORT) : it;
         return addresses.stream()
-                .filter(it -> !reached.contains(target.apply(it)))
+                .collect(Collectors.groupingBy(group, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .filter(it -> it.stream().noneMatch(isReached))
                 .toList();
     }
 }

@@ -4,7 +4,6 @@ import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.model.Address;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -79,19 +78,18 @@ public final class Seeds implements SeedSource {
                 Stream.concat(texts.stream().map(Seeds::parse), more.stream()).toList());
     }
 
-    /** Looks seeds up once, which blocks. Returns no address for a seed whose lookup fails. */
-    public static List<Address> lookUp(List<String> texts) {
-        List<SeedSource> sources = texts.stream().map(Seeds::parse).toList();
-        try {
-            return resolveAll(sources);
-        } catch (RuntimeException e) {
-            return List.of(); // resolveAll has logged the failure
-        }
+    /** Looks seeds up once, which blocks. A seed has no address if it fails, or answers much later than another. */
+    public static List<SeedLookup> lookUpEach(List<String> texts) {
+        return ParallelLookup.of(texts.stream().map(Seeds::parse).toList());
     }
 
-    /** Does the same as {@link #lookUp(List)} for one seed. */
-    public static SeedLookup lookUp(String text) {
-        return SeedLookup.of(parse(text), lookUp(List.of(text)), "");
+    /** Returns all addresses that {@link #lookUpEach} finds. */
+    public static List<Address> lookUp(List<String> texts) {
+        return addressesOf(lookUpEach(texts));
+    }
+
+    private static List<Address> addressesOf(List<SeedLookup> lookups) {
+        return lookups.stream().flatMap(it -> it.addresses().stream()).toList();
     }
 
     /** Returns the latest lookup result of each seed source. */
@@ -148,21 +146,15 @@ public final class Seeds implements SeedSource {
     /**
      * Returns the addresses of all sources.
      *
-     * @throws RuntimeException if a source failed and no source returned an address
+     * @throws IllegalStateException if a source failed and no source returned an address
      */
     static List<Address> resolveAll(List<? extends SeedSource> sources) {
-        List<Address> found = new ArrayList<>();
-        RuntimeException failure = null;
-        for (SeedSource source : sources) {
-            try {
-                found.addAll(source.resolve());
-            } catch (RuntimeException e) {
-                log.debug("Cannot look up seed {}", source, e);
-                failure = e;
+        List<SeedLookup> lookups = ParallelLookup.of(sources);
+        List<Address> found = addressesOf(lookups);
+        for (SeedLookup it : lookups) {
+            if (found.isEmpty() && !it.failure().isEmpty()) {
+                throw new IllegalStateException(it.failure());
             }
-        }
-        if (found.isEmpty() && failure != null) {
-            throw failure;
         }
         return found;
     }
@@ -194,14 +186,14 @@ public final class Seeds implements SeedSource {
 
         Source(SeedSource source) {
             this.source = source;
-            answer = SeedLookup.of(source, List.of(), "no answer yet");
+            answer = SeedLookup.pending(source);
             if (isLiteral()) {
                 lookUp();
             }
         }
 
         boolean isLiteral() {
-            return source instanceof HostSeed host && host.isLiteral();
+            return HostSeed.isLiteral(source);
         }
 
         void lookUp() {

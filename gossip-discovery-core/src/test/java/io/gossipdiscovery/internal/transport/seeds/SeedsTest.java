@@ -6,6 +6,7 @@ import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.model.Address;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class SeedsTest {
@@ -52,11 +53,11 @@ class SeedsTest {
 
     @Test
     void aHostWithoutAPortIsReachedAtAnyDefaultPort() {
-        SeedLookup host = Seeds.lookUp("10.0.0.8");
+        SeedLookup host = Seeds.lookUpEach(List.of("10.0.0.8")).get(0);
 
         assertThat(host.missing(any -> false)).hasSize(10).contains(Address.of("10.0.0.8", 7955));
         assertThat(host.missing(it -> it.port() == 7947)).isEmpty();
-        assertThat(Seeds.lookUp("10.0.0.8:7946").missing(it -> it.port() == 7947))
+        assertThat(Seeds.lookUpEach(List.of("10.0.0.8:7946")).get(0).missing(it -> it.port() == 7947))
                 .hasSize(1);
     }
 
@@ -65,5 +66,24 @@ class SeedsTest {
         assertThat(Seeds.parse(List.of("10.0.0.8", "10.0.0.9")).resolve())
                 .map(Address::toString)
                 .startsWith("10.0.0.8:7946", "10.0.0.9:7946", "10.0.0.8:7947");
+    }
+
+    @Test
+    void namesThatNeverAnswerDoNotHideOneThatDoes() {
+        CompletableFuture<List<Address>> never = new CompletableFuture<>();
+        try {
+            assertThat(ParallelLookup.of(List.<SeedSource>of(never::join, never::join, () -> List.of(EIGHT))))
+                    .extracting(SeedLookup::addresses)
+                    .containsExactly(List.of(), List.of(), List.of(EIGHT));
+        } finally {
+            never.complete(List.of());
+        }
+    }
+
+    @Test
+    void aLookupEndsIfAllNamesFail() {
+        assertThat(Seeds.lookUpEach(List.of(NO_NAME + ":1", NO_NAME + ":2")))
+                .hasSize(2)
+                .allMatch(it -> it.failure().startsWith("unknown host"));
     }
 }

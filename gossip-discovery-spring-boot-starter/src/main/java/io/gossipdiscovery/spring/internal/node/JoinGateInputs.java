@@ -8,6 +8,7 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.internal.node.JoinGate.ReadyNodes;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -65,11 +66,25 @@ record JoinGateInputs(RunningNode node, List<String> readySeeds, boolean hasFall
         // seeds in the node's list.
         List<String> configured = node.diagnostics().config().seeds();
         return Stream.concat(
-                        configured.stream().map(Seeds::lookUp),
+                        Seeds.lookUpEach(configured).stream(),
                         node.diagnostics().seeds().stream().skip(configured.size()))
-                .flatMap(seed -> seed.missing(it -> !isSelf(it) && isMember(it)).stream())
+                .flatMap(seed -> seed.missingGroups(it -> !isSelf(it) && isMember(it)).stream())
                 .distinct()
-                .anyMatch(it -> !isSelf(it) && !refuses(it));
+                .anyMatch(ports -> mayRunNode(ports, it -> isSelf(it) ? TcpProbe.Result.REFUSED : probe(it)));
+    }
+
+    /**
+     * Returns whether another node may run at one of the ports of a machine. A machine that refuses its first port is
+     * running and reachable, so silence at a later port only means that the firewall opens no further ones.
+     */
+    static boolean mayRunNode(List<Address> ports, Function<Address, TcpProbe.Result> probe) {
+        for (Address port : ports) {
+            TcpProbe.Result result = probe.apply(port);
+            if (result != TcpProbe.Result.REFUSED) {
+                return result != TcpProbe.Result.NO_REPLY || port.equals(ports.get(0));
+            }
+        }
+        return false;
     }
 
     @Override
@@ -97,6 +112,10 @@ record JoinGateInputs(RunningNode node, List<String> readySeeds, boolean hasFall
     }
 
     static boolean refuses(Address address) {
-        return TcpProbe.once(address.host(), address.port(), REFUSAL_TIMEOUT) == TcpProbe.Result.REFUSED;
+        return probe(address) == TcpProbe.Result.REFUSED;
+    }
+
+    private static TcpProbe.Result probe(Address address) {
+        return TcpProbe.once(address.host(), address.port(), REFUSAL_TIMEOUT);
     }
 }

@@ -2,9 +2,13 @@ package io.gossipdiscovery.spring.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.transport.TcpProbe;
+import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.internal.node.JoinGate.ReadyNodes;
 import io.gossipdiscovery.spring.internal.node.JoinGate.Reason;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,5 +82,25 @@ class JoinGateTest {
                 .isEmpty();
         assertThat(explicit.reasonToWait(new Given(ReadyNodes.NOT_JOINED, "s"), Duration.ZERO))
                 .isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "REFUSED REFUSED REFUSED, false",
+        "REFUSED NO_REPLY NO_REPLY, false",
+        "REFUSED REFUSED NO_REPLY, false",
+        "NO_REPLY NO_REPLY NO_REPLY, true",
+        "ACCEPTED NO_REPLY NO_REPLY, true",
+        "REFUSED ACCEPTED REFUSED, true",
+        "REFUSED LOCAL_ERROR REFUSED, true"
+    })
+    void aSeedWithoutAPortIsNotAwaitedIfThePortsThatItsFirewallOpensAreUnused(String answers, boolean isAwaited) {
+        List<Address> ports = IntStream.rangeClosed(7946, 7948)
+                .mapToObj(it -> Address.of("10.0.0.8", it))
+                .toList();
+
+        assertThat(JoinGateInputs.mayRunNode(
+                        ports, it -> TcpProbe.Result.valueOf(answers.split(" ")[ports.indexOf(it)])))
+                .isEqualTo(isAwaited);
     }
 }
