@@ -64,6 +64,17 @@ class FormationTest {
         assertThat(Scenario.traffic(cluster).tcpPackets()).isLessThan(50 * 7);
     }
 
+    @RandomSeeds(5)
+    void lifelinesDetectAKillSoonAfterBusyNodesHaveStarted(long seed) {
+        SimCluster cluster = startFiftyBusyNodes(seed, Duration.ofMillis(1));
+        cluster.runUntil(cluster::converged, Duration.ofSeconds(5));
+        cluster.runFor(Duration.ofMillis(1500));
+
+        cluster.kill(49);
+
+        cluster.runUntil(cluster::converged, Duration.ofMillis(500));
+    }
+
     /** A cold JVM takes milliseconds for each step of work, so its timers are late and the seed falls behind. */
     private static SimCluster startFiftyBusyNodes(long seed, Duration step) {
         SimCluster cluster =

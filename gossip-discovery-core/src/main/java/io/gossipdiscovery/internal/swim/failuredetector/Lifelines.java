@@ -112,9 +112,12 @@ final class Lifelines {
         context.timers().set(update, delayNanos, this::updateIfComplete);
     }
 
-    /** The neighbours in an incomplete member list would soon be replaced, at the cost of two connections each. */
+    /**
+     * Postpones the first lifelines of a new node while its member list is incomplete, because its neighbours in that
+     * list would soon be replaced. A node that already has lifelines repairs them without this delay.
+     */
     private void updateIfComplete() {
-        if (members.join().lacksMembers() && mayWait()) {
+        if (open.isEmpty() && members.join().lacksMembers() && mayWait()) {
             updateIn(UPDATE_DELAY_NANOS);
         } else {
             update();

@@ -40,8 +40,12 @@ record JoinGateInputs(RunningNode node, List<String> readySeeds, boolean hasFall
         return runsNoNode(ready) ? ReadyNodes.NONE : ReadyNodes.NOT_JOINED;
     }
 
+    /** Looks up one name at a time and waits for each, because a slow answer must not hide a ready node. */
     private List<Address> readyAddresses() {
-        return Seeds.lookUp(readySeeds).stream().filter(it -> !isSelf(it)).toList();
+        return readySeeds.stream()
+                .flatMap(it -> Seeds.lookUp(List.of(it)).stream())
+                .filter(it -> !isSelf(it))
+                .toList();
     }
 
     /**
