@@ -49,8 +49,8 @@ public record BarChart(String title, int panelWidth, List<Panel> panels) {
 
     /** Colours of GitHub's pages: the text, and the bars. Ours is the last. */
     private enum Theme {
-        LIGHT(0x1f2328, 0xafb8c1, 0x8c959f, 0x57606a, 0x0969da),
-        DARK(0xf0f6fc, 0x656c76, 0x9198a1, 0xb7bdc8, 0x4493f8);
+        LIGHT(0x1f2328, 0xafb8c1, 0x57606a, 0xd4a72c, 0xd8b9ff, 0x8250df, 0x0969da),
+        DARK(0xf0f6fc, 0x656c76, 0xb7bdc8, 0xbb8009, 0x6e40c9, 0xd2a8ff, 0x4493f8);
 
         private final Color text;
         private final List<Color> bars;

@@ -1,10 +1,7 @@
 package io.gossipdiscovery.bench;
 
-import io.gossipdiscovery.bench.calls.Discovery;
-import io.gossipdiscovery.bench.calls.FailedCalls;
 import io.gossipdiscovery.bench.calls.IdleApplication;
 import io.gossipdiscovery.bench.calls.Launch;
-import io.gossipdiscovery.bench.calls.RollingRestart;
 import io.gossipdiscovery.bench.calls.StarterCost;
 import io.gossipdiscovery.bench.cluster.FrozenNode;
 import io.gossipdiscovery.bench.cluster.IdleTraffic;
@@ -26,7 +23,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -49,21 +45,12 @@ public final class Benchmarks {
         all.put("start", List.of(Overload.byStart(50)));
         all.put("overload", List.of(Overload.byStart(500), Overload.byStarvation(200)));
         all.put("outlier", List.of(new FaultyInstance()));
-        for (Discovery discovery : Discovery.values()) {
-            all.put("compare-" + discovery.name().toLowerCase(Locale.ROOT), comparison(discovery));
-        }
+
         all.put("cost", List.of(new StarterCost(Launch.ONE_JAR)));
         all.put("cost-cds", List.of(new StarterCost(Launch.CDS)));
         all.put("cost-aot-cache", List.of(new StarterCost(Launch.AOT_CACHE)));
         all.put("idle-application", List.of(new IdleApplication()));
         return all;
-    }
-
-    private static List<Benchmark> comparison(Discovery discovery) {
-        if (!discovery.isInstalled()) {
-            return List.of(() -> List.of(Row.of(discovery.name(), "skipped: its program is not on the PATH")));
-        }
-        return List.of(new FailedCalls(discovery), new RollingRestart(discovery));
     }
 
     /** Runs the benchmarks with these names, and prints each row as soon as it is known. */
@@ -80,7 +67,7 @@ public final class Benchmarks {
         return rows;
     }
 
-    /** The argument is "page", "all", or names separated by commas. */
+    /** The argument is "page", "page-registries", "all", or names separated by commas. */
     public static void main(String[] args) throws Exception {
         if (Set.of("page", "page-registries").contains(args[0])) {
             Page page = new Page(
@@ -114,7 +101,7 @@ public final class Benchmarks {
     }
 
     private static boolean matches(String name, String known) {
-        return name.equals("all") || name.equals(known) || name.equals("compare") && known.startsWith(name);
+        return name.equals("all") || name.equals(known);
     }
 
     /** Other programs on the machine influence the results. */

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.bench;
 
-import io.gossipdiscovery.bench.calls.Discovery;
+import io.gossipdiscovery.bench.calls.FailedCalls;
+import io.gossipdiscovery.bench.calls.Machine;
 import io.gossipdiscovery.bench.outlier.FaultyInstance;
 import io.gossipdiscovery.bench.report.Row;
 import java.io.IOException;
@@ -27,15 +28,8 @@ record Page(Path repository) {
 
     private static final int CHART_WIDTH = 700;
 
-    /** A part of the title of each row in the chart of the registries, and its label there. */
-    private static final List<Map.Entry<String, String>> FAULTS = List.of(
-            Map.entry("kill -9", "1 of 2 is killed, next 75 s"),
-            Map.entry("SIGTERM", "1 of 2 is stopped, next 75 s"),
-            Map.entry("SIGSTOP", "1 of 3 freezes for 10 s"),
-            Map.entry("restarts", "Rolling restart of 2"));
-
     void write() throws Exception {
-        if (!Discovery.CONSUL.isInstalled() || !FaultyInstance.isInstalled()) {
+        if (!Machine.hasProgram("consul") || !FaultyInstance.isInstalled()) {
             throw new IllegalStateException("The page needs consul and haproxy on the PATH");
         }
         Path libraries = repository.resolve("benchmarks/libraries/target");
@@ -58,34 +52,29 @@ record Page(Path repository) {
 
     /** Measures only the comparison with the registries, and writes its table and its chart. */
     void writeRegistries() throws Exception {
-        Map<String, List<Row>> registries = new LinkedHashMap<>();
-        registries.put("Eureka", measure("compare-eureka"));
-        registries.put("ZooKeeper", measure("compare-zookeeper"));
-        registries.put("Consul", measure("compare-consul"));
-        registries.put("gossip-discovery", measure("compare-gossip"));
+        Map<String, List<Row>> registries = FailedCalls.compare();
         writeBlocks(Map.of(
                 "registries",
                 "Measured at commit `%s` on %s.%n%n%s".formatted(commit(), LocalDate.now(), table(registries))));
 
         DefaultCategoryDataset failed = new DefaultCategoryDataset();
         registries.forEach((name, rows) ->
-                FAULTS.forEach(fault -> failed.addValue(failedPercent(rows, fault.getKey()), name, fault.getValue())));
+                FailedCalls.CHARTED.forEach(fault -> failed.addValue(failedPercent(rows, fault), name, fault)));
         new BarChart(
-                        "Failed calls",
+                        "Failed calls in the 30 seconds after a fault",
                         CHART_WIDTH,
                         List.of(new BarChart.Panel(
-                                "The same Spring Boot application with each client's default settings", failed)))
+                                "Three instances, Spring's load balancer, no retry, each fault three times", failed)))
                 .write(repository.resolve("docs/images"), "registries");
     }
 
-    /** Reads a result such as "104 of 1,500". */
+    /** Reads a result such as "104 of 900". */
     private static double failedPercent(List<Row> rows, String fault) {
         String[] numbers = rows.stream()
-                .filter(it -> it.what().contains(fault) && it.what().endsWith("failed calls"))
+                .filter(it -> it.what().equals(fault))
                 .findFirst()
                 .orElseThrow()
                 .measured()
-                .replace(",", "")
                 .split(" ");
         return 100 * Double.parseDouble(numbers[0]) / Double.parseDouble(numbers[2]);
     }

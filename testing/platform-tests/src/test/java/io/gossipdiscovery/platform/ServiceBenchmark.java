@@ -10,13 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Prints the table of benchmarks.md that compares gossip with a Service. Both get the same calls at
- * the same time, for the same pods. Each fault strikes each pod in turn, because it is a matter of
- * luck to which pods the keep-alive connections lead.
+ * Prints the table of benchmarks.md that compares gossip with a Service. One caller has our load balancer and also
+ * calls the Service, and a second one runs in the default mode. Both call the same pods at the same time. Each fault
+ * strikes each pod in turn, because it is a matter of luck to which pods the keep-alive connections lead.
  */
 @ExtendWith(KubernetesExtension.class)
 class ServiceBenchmark {
@@ -37,12 +38,29 @@ class ServiceBenchmark {
                       lifecycle: {preStop: {sleep: {seconds: 5}}}
             """;
 
+    /** The default mode, on the machine of the other caller so that the loss of a machine strikes both alike. */
+    private static final String DEFAULT_MODE = """
+            spec:
+              template:
+                spec:
+                  nodeName: %s
+                  containers:
+                    - name: kiosk
+                      env:
+                        - {name: GOSSIP_DISCOVERY_LOADBALANCER_ENABLED, value: "false"}
+                        - {name: GOSSIP_DISCOVERY_LOADBALANCER_FALLBACK, value: ""}
+            """;
+
+    /** The calls of the same period, from the caller in the default mode and from those with our load balancer. */
+    private record Sample(Calls byDefault, Calls balanced) {}
+
     private final StringBuilder table = new StringBuilder(
-            "| GETs + POSTs that fail | of | gossip-discovery | `Service`, keep-alive connections | `Service`, a new connection for each call |\n|---|---|---|---|---|\n");
+            "| failed calls | gossip-discovery | with its load balancer | `Service`, keep-alive connections | `Service`, a new connection for each call |\n|---|---|---|---|---|\n");
 
     private final Shop shop;
     private final Namespace namespace;
     private Traffic traffic;
+    private Traffic defaultTraffic;
 
     ServiceBenchmark(Shop shop) {
         this.shop = shop;
@@ -53,7 +71,12 @@ class ServiceBenchmark {
     void compare() {
         assumeTrue(shop.cluster().lab() != null, "Only in the lab can a test freeze a pod");
         namespace.patch("orders", PROBES);
-        traffic = shop.callOrders();
+        namespace.addApplication("kiosk");
+        namespace.patch(
+                "kiosk",
+                DEFAULT_MODE.formatted(namespace.pod(shop.awaitStorefront()).node()));
+        namespace.awaitRollout("kiosk");
+        call("orders");
         traffic.continueFor(SECONDS);
         try {
             netty();
@@ -67,14 +90,21 @@ class ServiceBenchmark {
         }
     }
 
+    private void call(String service) {
+        List<String> pods = shop.awaitOrders();
+        String kiosk = namespace.awaitReady("app=kiosk", 1).get(0);
+        traffic = shop.call(service).countOnceServedBy(pods);
+        defaultTraffic = new Traffic(path -> namespace.get(kiosk, path), service, service).countOnceServedBy(pods);
+    }
+
     private void netty() {
         List<String> pods = shop.awaitOrders();
         pods.forEach(pod -> namespace.get(pod, "/netty?service=netty&port=8090"));
         namespace.kubectl("expose", "deployment/orders", "--name=netty", "--port=80", "--target-port=8090");
-        traffic = shop.call("netty").countOnceServedBy(pods);
+        call("netty");
         traffic.continueFor(SECONDS);
         row("A pod answers 500 on Netty", withFault("status=500", List.of(traffic)), Calls::failed);
-        traffic = shop.callOrders();
+        call("orders");
     }
 
     private void faultyPods() {
@@ -111,35 +141,39 @@ class ServiceBenchmark {
         Command script = shop.cluster().script();
         row(
                 "A machine is lost for a minute",
-                new Calls(during(
-                        60,
+                List.of(during(
                         List.of(traffic),
-                        () -> script.run("disconnect", lost),
+                        () -> {
+                            script.run("disconnect", lost);
+                            traffic.continueFor(60);
+                        },
                         () -> script.run("reconnect", lost))),
                 Calls::failed);
     }
 
     private void changes() {
-        int first = traffic.round();
-        namespace.kubectl("rollout", "restart", "deployment/orders");
+        Runnable update = () -> {
+            namespace.kubectl("rollout", "restart", "deployment/orders");
+            shop.awaitOrders();
+        };
+        row("A rolling update", List.of(during(List.of(traffic), update, () -> {})), Calls::failed);
         List<String> updated = shop.awaitOrders();
-        traffic.awaitServedBy(updated);
-        row("A rolling update", traffic.callsFrom(first), Calls::failed);
 
         traffic.continueFor(SECONDS);
         namespace.kubectl("scale", "deployment/orders", "--replicas=" + (Shop.REPLICAS + 1));
         List<String> added = new ArrayList<>(namespace.awaitReady(Shop.ORDERS, Shop.REPLICAS + 1));
         added.removeAll(updated);
-        first = traffic.round();
-        traffic.continueFor(30);
-        row("A fourth pod is ready: its calls in the first 30 s", traffic.callsFrom(first), it -> it.answeredBy(added));
-        namespace.kubectl("scale", "deployment/orders", "--replicas=" + Shop.REPLICAS);
+        Sample sample = during(
+                List.of(traffic),
+                () -> traffic.continueFor(30),
+                () -> namespace.kubectl("scale", "deployment/orders", "--replicas=" + Shop.REPLICAS));
+        row("A fourth pod is ready: its calls in the first 30 s", List.of(sample), it -> it.answeredBy(added));
     }
 
     /** The client upgrades its connections, and both controls then keep them. */
     private void http2() {
         namespace.kubectl("set", "env", "deployment/orders", "SERVER_HTTP2_ENABLED=true");
-        traffic = shop.callOrders();
+        call("orders");
         traffic.continueFor(SECONDS);
         assertThat(shop.awaitOrders())
                 .map(pod -> namespace.get(pod, "/protocol"))
@@ -147,32 +181,39 @@ class ServiceBenchmark {
         row("A pod answers 500 over HTTP/2", withFault("status=500", List.of(traffic)), Calls::failed);
     }
 
-    private Calls withFault(String fault, List<Traffic> measured) {
+    private List<Sample> withFault(String fault, List<Traffic> measured) {
         return onEachPod(measured, pod -> namespace.get(pod, "/fault?" + fault), pod -> namespace.get(pod, "/fault"));
     }
 
-    private Calls onEachPod(List<Traffic> measured, Consumer<String> begin, Consumer<String> end) {
-        List<Call> calls = new ArrayList<>();
+    private List<Sample> onEachPod(List<Traffic> measured, Consumer<String> begin, Consumer<String> end) {
+        List<Sample> samples = new ArrayList<>();
         for (String pod : shop.awaitOrders()) {
-            calls.addAll(during(SECONDS, measured, () -> begin.accept(pod), () -> end.accept(pod)));
+            Runnable fault = () -> {
+                begin.accept(pod);
+                traffic.continueFor(SECONDS);
+            };
+            samples.add(during(measured, fault, () -> end.accept(pod)));
         }
-        return new Calls(calls);
+        return samples;
     }
 
     /** Returns the calls that began during a fault. */
-    private List<Call> during(int seconds, List<Traffic> measured, Runnable begin, Runnable end) {
+    private Sample during(List<Traffic> measured, Runnable fault, Runnable repair) {
         List<Integer> first = measured.stream().map(Traffic::round).toList();
-        begin.run();
-        traffic.continueFor(seconds);
+        int defaultFirst = defaultTraffic.round();
+        fault.run();
         List<Integer> last = measured.stream().map(Traffic::round).toList();
-        end.run();
-        traffic.awaitServedBy(shop.awaitOrders());
+        int defaultLast = defaultTraffic.round();
+        repair.run();
+        List<String> pods = shop.awaitOrders();
+        traffic.awaitServedBy(pods);
+        defaultTraffic.awaitServedBy(pods);
         List<Call> calls = new ArrayList<>();
         for (int i = 0; i < measured.size(); i++) {
             calls.addAll(
                     measured.get(i).callsFrom(first.get(i)).before(last.get(i)).list());
         }
-        return calls;
+        return new Sample(defaultTraffic.callsFrom(defaultFirst).before(defaultLast), new Calls(calls));
     }
 
     /** Finds the process of a pod by its environment, which holds the unique name of that pod. */
@@ -181,13 +222,17 @@ class ServiceBenchmark {
         shop.cluster().shell(Path.of("."), "kill -" + signal + " $(" + find + ")");
     }
 
-    private void row(String title, Calls calls, UnaryOperator<Calls> part) {
-        table.append("| %s | %d".formatted(title, calls.on(Route.GOSSIP).count()));
+    private void row(String title, List<Sample> samples, UnaryOperator<Calls> part) {
+        table.append("| ").append(title);
+        cell(samples.stream().map(it -> it.byDefault().on(Route.GOSSIP)), part);
         for (Route route : Route.values()) {
-            Calls counted = part.apply(calls.on(route));
-            table.append(" | %d + %d"
-                    .formatted(counted.by("GET").count(), counted.by("POST").count()));
+            cell(samples.stream().map(it -> it.balanced().on(route)), part);
         }
         table.append(" |\n");
+    }
+
+    private void cell(Stream<Calls> periods, UnaryOperator<Calls> part) {
+        Calls all = new Calls(periods.flatMap(it -> it.list().stream()).toList());
+        table.append(" | %d of %d".formatted(part.apply(all).count(), all.count()));
     }
 }

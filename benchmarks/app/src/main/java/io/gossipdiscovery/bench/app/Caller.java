@@ -1,32 +1,23 @@
 package io.gossipdiscovery.bench.app;
 
 import jakarta.annotation.PreDestroy;
-import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClient;
-import org.springframework.web.client.RestClientException;
 
-/**
- * Calls a service at a rate that grows to a fixed one, and reports each call. Also reports which
- * instances the {@code DiscoveryClient} returns, when that changes.
- */
+/** Calls a service at a rate that grows to a fixed one, and reports each call. */
 @Component
 @ConditionalOnProperty("bench.service")
 class Caller {
-    private static final long LIST_INTERVAL_MILLIS = 20;
 
     /** Maximum number of calls at the same time. Further calls wait. */
     private static final int THREADS = 200;
@@ -34,29 +25,24 @@ class Caller {
     /** Time until the full rate. A cold JVM cannot make so many calls yet. */
     private static final double RAMP_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(2);
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService calls = Executors.newFixedThreadPool(THREADS);
     private final String service;
     private final long callIntervalNanos;
     private final RestClient client;
-    private final DiscoveryClient discovery;
-    private String listed = "";
     private double dueCalls;
 
     Caller(
             @Value("${bench.service}") String service,
             @Value("${bench.calls-per-second}") int callsPerSecond,
-            @LoadBalanced RestClient.Builder builder,
-            DiscoveryClient discovery) {
+            @LoadBalanced RestClient.Builder builder) {
         this.service = service;
         this.callIntervalNanos = TimeUnit.SECONDS.toNanos(1) / callsPerSecond;
         this.client = builder.build();
-        this.discovery = discovery;
     }
 
     @EventListener(ApplicationReadyEvent.class)
     void start() {
-        timer.scheduleWithFixedDelay(this::list, 0, LIST_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
         long start = System.nanoTime();
         AtomicLong next = new AtomicLong(start);
         timer.scheduleAtFixedRate(
@@ -73,25 +59,6 @@ class Caller {
                 TimeUnit.NANOSECONDS);
     }
 
-    private void list() {
-        String ports;
-        try {
-            List<ServiceInstance> instances = discovery.getInstances(service);
-            ports = instances.stream()
-                    .map(instance -> Integer.toString(instance.getPort()))
-                    .sorted()
-                    .collect(Collectors.joining(","));
-        } catch (RuntimeException e) {
-            // Some clients ask their server each time. The next attempt may succeed.
-            System.err.println("Cannot list the instances: " + e);
-            return;
-        }
-        if (!ports.equals(listed)) {
-            listed = ports;
-            Report.print("listed", System.nanoTime(), ports);
-        }
-    }
-
     /**
      * Makes a call.
      *
@@ -103,7 +70,7 @@ class Caller {
             String port =
                     client.get().uri("http://" + service + "/port").retrieve().body(String.class);
             result = "ok " + port;
-        } catch (RestClientException | IllegalStateException e) {
+        } catch (RuntimeException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             result = "failed " + cause.getClass().getSimpleName();
         }

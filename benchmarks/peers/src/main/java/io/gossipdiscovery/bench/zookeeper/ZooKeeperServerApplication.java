@@ -6,11 +6,12 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.util.FileSystemUtils;
+import org.springframework.core.env.Environment;
 
 /** Prints its port when it is ready. Ends with its standard input. */
 public final class ZooKeeperServerApplication {
@@ -22,22 +23,22 @@ public final class ZooKeeperServerApplication {
 
     private ZooKeeperServerApplication() {}
 
-    /** Uses Spring only to configure logging from the arguments. */
+    /** Uses Spring only to configure logging and to read the arguments. */
     public static void main(String[] args) throws IOException, InterruptedException {
-        new SpringApplicationBuilder(ZooKeeperServerApplication.class)
+        Environment arguments = new SpringApplicationBuilder(ZooKeeperServerApplication.class)
                 .web(WebApplicationType.NONE)
-                .run(args);
-        File data = Files.createTempDirectory("zookeeper").toFile();
-        try {
-            ServerCnxnFactory connections = ServerCnxnFactory.createFactory(
-                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), MAX_CONNECTIONS_PER_HOST);
-            connections.startup(new ZooKeeperServer(data, data, TICK_MILLIS));
-            System.out.println("@ready " + System.nanoTime() + " " + connections.getLocalPort());
-            System.in.transferTo(OutputStream.nullOutputStream());
-            connections.shutdown();
-        } finally {
-            FileSystemUtils.deleteRecursively(data);
-        }
+                .run(args)
+                .getEnvironment();
+        File data = Files.createDirectories(Path.of(arguments.getRequiredProperty("bench.data")))
+                .toFile();
+        int port = arguments.getRequiredProperty("server.port", Integer.class);
+        ServerCnxnFactory connections = ServerCnxnFactory.createFactory(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port), MAX_CONNECTIONS_PER_HOST);
+        connections.startup(new ZooKeeperServer(data, data, TICK_MILLIS));
+        System.out.println("@ready " + System.nanoTime() + " " + connections.getLocalPort());
+        System.in.transferTo(OutputStream.nullOutputStream());
+        connections.shutdown();
+
         System.exit(0);
     }
 }

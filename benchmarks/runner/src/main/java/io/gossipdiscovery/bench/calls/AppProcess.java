@@ -16,11 +16,21 @@ public record AppProcess(ChildProcess process, AppReport report) implements Auto
         return start(jar, List.of("-jar", jar(jar).toString()), properties);
     }
 
+    /** Starts a jar at a port, and waits until it is ready. Only the first compiler runs, to spare the CPU. */
+    static AppProcess startAndAwait(String jar, int port, List<String> properties) {
+        AppProcess app = start(
+                jar,
+                List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar", jar(jar).toString()),
+                Discovery.with(properties, "server.port=" + port));
+        app.port();
+        return app;
+    }
+
     /** Starts the application that {@code jvmArguments} select. The name marks its output. */
     public static AppProcess start(String name, List<String> jvmArguments, List<String> properties) {
-        List<String> command = new ArrayList<>(List.of(ChildProcess.java(), "-Xmx256m"));
+        List<String> command = new ArrayList<>(List.of(ChildProcess.java(), "-Xmx256m", "-Dserver.port=0"));
         command.addAll(jvmArguments);
-        command.addAll(List.of("--server.port=0", "--logging.level.root=error"));
+        command.add("--logging.level.root=error");
         command.add("--spring.main.banner-mode=off");
         properties.forEach(property -> command.add("--" + property));
         AppReport report = new AppReport();

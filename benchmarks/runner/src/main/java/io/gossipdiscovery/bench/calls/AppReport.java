@@ -1,17 +1,13 @@
 package io.gossipdiscovery.bench.calls;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
 
 /** What a benchmark application has printed so far. Thread-safe. */
 final class AppReport {
     private final List<Call> calls = new ArrayList<>();
-    private final List<Listing> listings = new ArrayList<>();
     private long readyAt;
     private String port = "";
     private long heapBytes;
@@ -25,9 +21,6 @@ final class AppReport {
      */
     record Call(long due, long end, boolean isOk, String detail) {}
 
-    /** The ports of all providers that the discovery client returns from this time on. */
-    private record Listing(long time, Set<String> ports) {}
-
     /** Reads a line of output. Returns false if it is not part of the report. */
     synchronized boolean add(String line) {
         String[] words = line.split(" ");
@@ -36,7 +29,6 @@ final class AppReport {
                 boolean isOk = words[3].equals("ok");
                 calls.add(new Call(number(words[1]), number(words[2]), isOk, words[4]));
             }
-            case "@listed" -> listings.add(new Listing(number(words[1]), ports(words)));
             case "@ready" -> {
                 port = words[2];
                 readyAt = number(words[1]);
@@ -53,10 +45,6 @@ final class AppReport {
         return Long.parseLong(word);
     }
 
-    private static Set<String> ports(String[] words) {
-        return words.length < 3 ? Set.of() : Set.copyOf(Arrays.asList(words[2].split(",")));
-    }
-
     /** Returns the time at which the application became ready, or 0 if it is not ready. */
     synchronized long readyAt() {
         return readyAt;
@@ -70,23 +58,6 @@ final class AppReport {
     /** Returns the used heap after garbage collection, or 0 before the first measurement. */
     synchronized long heapBytes() {
         return heapBytes;
-    }
-
-    synchronized Set<String> listed() {
-        return listings.isEmpty() ? Set.of() : listings.get(listings.size() - 1).ports();
-    }
-
-    /** Returns the time since which a provider is no longer listed, or nothing if it is listed. */
-    synchronized OptionalLong unlistedSince(String provider) {
-        OptionalLong since = OptionalLong.empty();
-        for (Listing listing : listings) {
-            if (listing.ports().contains(provider)) {
-                since = OptionalLong.empty();
-            } else if (since.isEmpty()) {
-                since = OptionalLong.of(listing.time());
-            }
-        }
-        return since;
     }
 
     /** Returns the calls that were due between two times. */

@@ -4,24 +4,24 @@ import static io.gossipdiscovery.processes.Ports.freePort;
 
 import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.processes.ChildProcess;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
-/** Starts the program {@code consul} as a single server that keeps its data in memory. */
+/** Starts the program {@code consul} as a single server. */
 final class ConsulAgent {
     private ConsulAgent() {}
 
-    static boolean isInstalled() {
-        return Machine.hasProgram("consul");
-    }
-
-    /** Returns when the server accepts registrations. */
-    static Discovery.Server start() {
-        String port = Integer.toString(freePort());
+    /** Returns a function that starts the server, and waits until it accepts registrations. */
+    static Supplier<ChildProcess> at(int port, Path data) {
         List<String> command = List.of(
                 "consul",
                 "agent",
-                "-dev",
+                "-server",
+                "-bootstrap",
+                "-bind=127.0.0.1",
+                "-data-dir=" + data,
                 "-hcl=disable_update_check=true",
                 "-http-port=" + port,
                 "-server-port=" + freePort(),
@@ -29,10 +29,14 @@ final class ConsulAgent {
                 "-serf-wan-port=-1",
                 "-dns-port=-1",
                 "-grpc-port=-1");
+        return () -> start(command);
+    }
+
+    private static ChildProcess start(List<String> command) {
         AtomicBoolean isReady = new AtomicBoolean();
         ChildProcess process =
-                ChildProcess.start(command, line -> isReady.compareAndSet(false, line.contains("Synced node info")));
+                ChildProcess.start(command, line -> isReady.compareAndSet(false, line.contains("New leader elected")));
         RealCluster.await("Consul is ready", isReady::get, () -> "running: " + process.isAlive());
-        return new Discovery.Server(port, process::close);
+        return process;
     }
 }

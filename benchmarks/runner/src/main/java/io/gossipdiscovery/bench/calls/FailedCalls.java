@@ -4,81 +4,116 @@ import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Durations;
 import io.gossipdiscovery.bench.report.Row;
 import io.gossipdiscovery.network.RealCluster;
-import io.gossipdiscovery.processes.ChildProcess;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
-/** Counts the calls that fail when an instance is killed, stopped or frozen. */
-public record FailedCalls(Discovery discovery) implements Benchmark {
-    private static final Duration FREEZE_TIME = Duration.ofSeconds(10);
+/**
+ * Counts the calls that fail with each {@link Discovery} when an instance or the registry is lost. All of them run side
+ * by side, so that the changing speed of the machine affects them alike.
+ */
+public final class FailedCalls {
+    /** How long a fault lasts, and its calls are counted. */
+    private static final Duration FAULT_TIME = Duration.ofSeconds(30);
 
-    /** How long calls are counted. Eureka and ZooKeeper may need a minute to notice a fault. */
-    private static final Duration WATCH_TIME = Duration.ofSeconds(75);
+    /** Longer than any call, which fails after 1 s without a connection or 2 s without an answer. */
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(4);
 
-    @Override
-    public List<Row> run() {
-        List<Row> rows = new ArrayList<>(end("kill -9", ChildProcess::kill, 2, 20));
-        rows.add(end("SIGTERM", ChildProcess::terminate, 2, 20).get(0));
-        rows.add(freeze(3, 200));
-        return rows;
-    }
+    /** The lifetime of Spring's cache. Each fault begins at a random moment within it. */
+    private static final Duration CACHE_TIME = Duration.ofSeconds(35);
 
-    private List<Row> end(String fault, Consumer<ChildProcess> end, int providers, int callsPerSecond) {
-        List<CallResults> results = new ArrayList<>();
-        Durations unlisted = new Durations();
-        Durations firstCall = new Durations();
-        try (CallTest test = new CallTest(discovery, providers, callsPerSecond)) {
-            for (int i = 0; i < Benchmark.repeats(1); i++) {
-                RealCluster.pauseRandomly();
-                AppProcess provider = test.oldestProvider();
-                long start = System.nanoTime();
-                end.accept(provider.process());
-                RealCluster.pause(WATCH_TIME);
-                results.add(test.callsSince(start));
-                OptionalLong since = test.report().unlistedSince(provider.port());
-                since.ifPresent(time -> unlisted.add(time - start));
-                firstCall.add(test.awaitFirstCall(test.replaceOldestProvider()));
-            }
+    private static final String KILLED = "An instance is killed";
+    private static final String STOPPED = "An instance is stopped";
+    private static final String FROZEN = "An instance is frozen";
+    private static final String SERVER_LOST = "The only registry server is lost";
+
+    /** The titles of the rows that the chart shows. */
+    public static final List<String> CHARTED = List.of(KILLED, STOPPED, FROZEN, SERVER_LOST);
+
+    private final List<Deployment> deployments = new ArrayList<>();
+    private final Map<String, List<Row>> columns = new LinkedHashMap<>();
+
+    private FailedCalls() {}
+
+    /** Returns the rows of each discovery system, by its title. */
+    public static Map<String, List<Row>> compare() {
+        if (!Machine.hasProgram("consul")) {
+            throw new IllegalStateException("The comparison needs the program consul on the PATH");
         }
-        String what = what(fault, providers, callsPerSecond);
-        return List.of(
-                row(what, results),
-                Row.of(what + ": no longer listed after", "%s", unlisted),
-                Row.of(what + ": new instance answers its first call after", "%s", firstCall));
-    }
-
-    private Row freeze(int providers, int callsPerSecond) {
-        List<CallResults> results = new ArrayList<>();
-        try (CallTest test = new CallTest(discovery, providers, callsPerSecond)) {
-            for (int i = 0; i < Benchmark.repeats(1); i++) {
-                RealCluster.pauseRandomly();
-                ChildProcess provider = test.oldestProvider().process();
-                long start = provider.freeze();
-                RealCluster.pause(FREEZE_TIME);
-                provider.resume();
-                results.add(test.callsSince(start));
-                test.awaitAllListed();
+        FailedCalls run = new FailedCalls();
+        try {
+            for (Discovery discovery : Discovery.values()) {
+                run.deployments.add(new Deployment(discovery));
             }
+            run.deployments.forEach(Deployment::awaitHealthy);
+            run.measure();
+            return run.columns;
+        } finally {
+            run.deployments.forEach(Deployment::close);
         }
-        return row(what("SIGSTOP for 10 s", providers, callsPerSecond), results);
     }
 
-    private String what(String fault, int providers, int callsPerSecond) {
-        return "%s, one of %d at %d calls/s".formatted(fault, providers, callsPerSecond);
+    private void measure() {
+        Map<Deployment, Durations> firstCalls = new LinkedHashMap<>();
+        strike(
+                STOPPED,
+                it -> it.target().terminate(),
+                Deployment::replaceTarget,
+                it -> firstCalls.computeIfAbsent(it, any -> new Durations()).add(it.nanosUntilFirstCall()));
+        strike(KILLED, it -> it.target().kill(), Deployment::restartTarget, it -> {});
+        strike(FROZEN, it -> it.target().freeze(), Deployment::resumeTarget, it -> {});
+        deployments.forEach(this::rollingUpdate);
+        deployments.forEach(Deployment::awaitHealthy);
+        strike(SERVER_LOST, Deployment::killServer, Deployment::restartServer, it -> {});
+        firstCalls.forEach((it, times) ->
+                add(it, Row.of("A new instance: median time until its first call", "%.1f s", times.seconds(50))));
     }
 
-    private static Row row(String what, List<CallResults> results) {
-        results.forEach(result -> System.out.println(what + ": " + result));
-        String failed =
-                results.stream().map(result -> Long.toString(result.failed())).collect(Collectors.joining(" + "));
-        return Row.of(
-                what + ": failed calls",
-                "%s of %,d",
-                failed,
-                results.stream().mapToInt(result -> result.calls().size()).sum());
+    private void strike(
+            String title, Consumer<Deployment> fault, Consumer<Deployment> repair, Consumer<Deployment> afterRecovery) {
+        int repeats = Benchmark.repeats(3);
+        long calls = FAULT_TIME.toSeconds() * Deployment.CALLS_PER_SECOND;
+        Map<Deployment, Long> failed = new LinkedHashMap<>();
+        for (int i = 0; i < repeats; i++) {
+            RealCluster.pause(Duration.ofMillis(ThreadLocalRandom.current().nextLong(CACHE_TIME.toMillis())));
+            deployments.forEach(Deployment::awaitHealthy);
+            long start = System.nanoTime();
+            deployments.forEach(fault);
+            RealCluster.pause(FAULT_TIME.plus(CALL_TIMEOUT));
+            deployments.forEach(it -> failed.merge(it, it.failures(start, calls), Long::sum));
+            System.out.println(title + ", failed so far: " + failed.values());
+            deployments.forEach(repair);
+            deployments.forEach(Deployment::awaitHealthy);
+            deployments.forEach(afterRecovery);
+        }
+        failed.forEach((it, count) -> add(it, Row.of(title, "%d of %d", count, repeats * calls)));
+    }
+
+    /** Each instance stops as soon as the replacement of the previous one is ready, as in most deployment scripts. */
+    private void rollingUpdate(Deployment deployment) {
+        long start = System.nanoTime();
+        for (int i = 0; i < Deployment.PROVIDERS; i++) {
+            deployment.target().terminate();
+            deployment.replaceTarget();
+        }
+        long calls = (System.nanoTime() - start) / Deployment.CALL_INTERVAL_NANOS;
+        RealCluster.pause(CALL_TIMEOUT);
+        add(
+                deployment,
+                Row.of(
+                        "All three instances are replaced in turn",
+                        "%d of %d",
+                        deployment.failures(start, calls),
+                        calls));
+    }
+
+    private void add(Deployment deployment, Row row) {
+        System.out.println(deployment.discovery.title + ": " + row);
+        columns.computeIfAbsent(deployment.discovery.title, any -> new ArrayList<>())
+                .add(row);
     }
 }

@@ -3,6 +3,8 @@ package io.gossipdiscovery.bench.calls;
 import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Row;
 import io.gossipdiscovery.network.RealCluster;
+import io.gossipdiscovery.processes.ChildProcess;
+import io.gossipdiscovery.processes.Ports;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,29 +13,32 @@ import java.util.stream.Stream;
 
 /**
  * Measures the CPU time that the starter and Eureka's client add to an idle application in its
- * first minutes. All applications run at the same time, and each jar also runs with discovery
+ * fourth and fifth minute. All applications run at the same time, and each jar also runs with discovery
  * switched off.
  */
 public final class IdleApplication implements Benchmark {
     private static final int REPLICAS = 2;
-    private static final Duration SETTLE_TIME = Duration.ofSeconds(30);
+    private static final Duration SETTLE_TIME = Duration.ofMinutes(3);
     private static final Duration TIME = Duration.ofMinutes(2);
 
     private final List<AppProcess> all = new ArrayList<>();
 
     @Override
     public List<Row> run() {
-        Discovery.Server server = Discovery.EUREKA.startServer().orElseThrow();
+        int port = Ports.freePort();
+        ChildProcess server = Discovery.EUREKA.server(port).orElseThrow().get();
         try {
-            List<String> settings = new ArrayList<>(Discovery.GOSSIP.clientProperties(""));
-            // Use the timing of production. On loopback, a node would probe twice as often, and
-            // search all default ports.
-            settings.addAll(List.of("gossip.discovery.preset=lan", "gossip.discovery.seeds=127.0.0.1:7946"));
-            settings.add("gossip.discovery.security.key=AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=");
+            // Without seeds, a node on loopback would keep searching all default ports.
+            List<String> settings =
+                    Discovery.with(Discovery.GOSSIP.clientProperties(0), "gossip.discovery.seeds=127.0.0.1:7946");
             List<List<AppProcess>> groups = List.of(
                     start(Discovery.GOSSIP, settings),
                     start(Discovery.GOSSIP, List.of("gossip.discovery.enabled=false")),
-                    start(Discovery.EUREKA, Discovery.EUREKA.clientProperties(server.port())),
+                    start(
+                            Discovery.EUREKA,
+                            Discovery.with(
+                                    Discovery.EUREKA.clientProperties(port),
+                                    "eureka.instance.instance-id=${random.uuid}")),
                     start(Discovery.EUREKA, List.of()));
             all.forEach(AppProcess::port);
             RealCluster.pause(SETTLE_TIME);
@@ -46,7 +51,7 @@ public final class IdleApplication implements Benchmark {
             return List.of(row("the starter", rates[0], rates[1]), row("Eureka's client", rates[2], rates[3]));
         } finally {
             all.forEach(AppProcess::close);
-            server.stop().run();
+            server.close();
         }
     }
 
