@@ -1,4 +1,4 @@
-# Looks for new faults with new seeds and the fuzzer. No other workflow waits for it. CONTRIBUTING.md says how to weigh a finding.
+# Looks for new faults with new seeds, the fuzzer, and the newest Spring Boot and Spring Cloud. No other workflow waits for it. testing/README.md says how to weigh a finding.
 name: Search
 
 on:
