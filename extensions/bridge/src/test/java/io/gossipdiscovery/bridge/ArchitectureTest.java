@@ -7,10 +7,12 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Keeps the rules of ARCHITECTURE.md for the bridge. */
+@Tag("slow")
 class ArchitectureTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .importUrl(Bridge.class.getProtectionDomain().getCodeSource().getLocation());

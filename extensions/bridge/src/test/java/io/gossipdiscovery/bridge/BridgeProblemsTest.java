@@ -14,9 +14,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a bridge announces about itself. */
+@Tag("slow")
 class BridgeProblemsTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

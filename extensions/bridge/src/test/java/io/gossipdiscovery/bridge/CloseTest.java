@@ -11,8 +11,10 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class CloseTest {
     /** Repeats, because the bridge's thread must still be busy with its start. */
     @Test

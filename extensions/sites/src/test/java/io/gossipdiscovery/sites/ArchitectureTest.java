@@ -7,10 +7,12 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.sites.internal.LinkNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Keeps the rules of ARCHITECTURE.md for the links between sites. */
+@Tag("slow")
 class ArchitectureTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .importUrl(LinkNode.class.getProtectionDomain().getCodeSource().getLocation());

@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something on this node that calls one service, usually a load balancer. The node checks the ports of a service
- * frequently only while it is called. The event loop uses these methods, so they must not block.
+ * A component on this node that calls one service, usually a load balancer. The node checks the ports of a service
+ * frequently only while that service has an active caller. These methods run on the event loop and must not block.
  */
 public interface Caller {
 
@@ -18,7 +18,10 @@ public interface Caller {
     /** Returns whether a call to this address has succeeded since the given time, which shows that the instance runs. */
     boolean hasSucceededSince(Target target, long nanos);
 
-    /** Returns whether the latest call went to a fallback address, although gossip has known instances of the service. */
+    /**
+     * Returns whether the latest call went to the fallback address, although the service is, or once was, registered
+     * through gossip.
+     */
     default boolean hasFallenBack() {
         return false;
     }
@@ -40,10 +43,11 @@ public interface Caller {
         boolean needsHandshake();
 
         /**
-         * Passes the result to the caller, and returns whether the instance has passed. Never runs on the event loop.
+         * Passes the result of the connection attempt to the {@link Caller}, and returns whether the instance has
+         * passed the check. Never runs on the event loop.
          *
-         * @param failure why the node could not connect. It is null after a success, and if the attempt says nothing
-         *     about the instance, for example because calls use a proxy
+         * @param failure why the node could not connect, or null if the attempt succeeded or was inconclusive, for
+         *     example because calls go through a proxy
          */
         boolean complete(long startNanos, @Nullable Throwable failure);
     }

@@ -34,9 +34,9 @@ public final class CatalogKeeper {
     private static final Listing NOTHING = new Listing(List.of(), Map.of());
 
     /**
-     * The length of a batch. Checks that become due within it start together. While further checks
-     * are running, results reach the catalog only this often. That keeps the work after a large
-     * loss proportional to the loss.
+     * The interval at which port checks are batched. Checks that become due within one interval start together. While
+     * checks are still running, their results are applied to the catalog once per interval, so that a mass failure does
+     * not rebuild the catalog for every result.
      */
     private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -79,7 +79,7 @@ public final class CatalogKeeper {
     /**
      * Replaces all members, and returns the catalog. Call {@link #advance} afterwards.
      *
-     * @param latest starts with this node
+     * @param latest all known members, with this node as the first element
      */
     public CatalogSnapshot update(List<Member> latest, long nowNanos) {
         self = latest.isEmpty() ? null : latest.get(0).id().address();
@@ -93,7 +93,7 @@ public final class CatalogKeeper {
     /**
      * Replaces some members, and returns the catalog. Call {@link #advance} afterwards.
      *
-     * @param changes the members by their addresses. A forgotten one is null
+     * @param changes the changed members by address. A null value removes the member
      */
     public CatalogSnapshot apply(Map<Address, @Nullable Member> changes, long nowNanos) {
         setTime(nowNanos);
@@ -106,7 +106,7 @@ public final class CatalogKeeper {
             services.addAll(unconfirmed.servicesFrom(address));
         });
         services.forEach(this::relist);
-        services.addAll(unconfirmed.endReplaced(changes.values()));
+        services.addAll(unconfirmed.removeReplaced(changes.values()));
         publish(services);
         return catalog;
     }
@@ -119,7 +119,7 @@ public final class CatalogKeeper {
                     .filter(it -> it.isNew() && it.instance.site().isEmpty() && !it.isSuspect)
                     .filter(it -> !unconfirmed.hasInstanceAt(it.target))
                     .filter(it -> before.stream().noneMatch(old -> old.target.equals(it.target)))
-                    .forEach(it -> ports.distrustOne(service));
+                    .forEach(it -> ports.distrustReplacedInstance(service));
         }
         unconfirmed.update(service, before, now);
         listings.compute(
@@ -127,7 +127,8 @@ public final class CatalogKeeper {
     }
 
     /**
-     * Ends the instances whose time has come, and returns the port checks that should start now.
+     * Removes the unconfirmed instances that have expired or whose port is closed, applies pending check results to the
+     * catalog, and returns the port checks that should start now.
      */
     public List<PortCheckScheduler.Check> advance(long nowNanos) {
         setTime(nowNanos);
@@ -152,8 +153,8 @@ public final class CatalogKeeper {
     }
 
     /**
-     * Records the result of a check. Returns true if it is news, so that {@link #advance} should be
-     * called soon.
+     * Records the result of a port check. Returns true if it differs from the port's previous result, in which case
+     * {@link #advance} should be called soon.
      */
     public boolean checked(PortCheckScheduler.InstanceCheck check, Result result, long nowNanos) {
         setTime(nowNanos);
@@ -189,9 +190,9 @@ public final class CatalogKeeper {
     private void publish(Set<String> changed) {
         Set<String> services = new TreeSet<>(changed);
         if (!ports.isEmpty()) {
-            ports.setContacts(contacts());
+            ports.setReachableProcesses(reachableProcesses());
             services.addAll(ports.takeChanges());
-            services.forEach(it -> unconfirmed.endClosed(it, this::isClosed));
+            services.forEach(it -> unconfirmed.removeIfPortClosed(it, this::isClosed));
         }
         List<Site> latest = links.sites(unconfirmed::hasImports);
         if (!latest.equals(sites) && !statesOf(latest).equals(statesOf(sites))) {
@@ -211,7 +212,7 @@ public final class CatalogKeeper {
             ports.update(service, toCheck);
         }
         if (!ports.isEmpty()) {
-            ports.setContacts(contacts());
+            ports.setReachableProcesses(reachableProcesses());
         }
         services.addAll(ports.takeChanges());
         Map<String, CatalogSnapshot.Service> next = new HashMap<>();
@@ -224,7 +225,8 @@ public final class CatalogKeeper {
     }
 
     /**
-     * Returns whether an instance could get calls, although its member cannot confirm that it runs.
+     * Returns whether the port of a registered instance needs to be checked, because the instance is suspect or its
+     * site is disconnected.
      */
     private static boolean needsCheck(Registration it, Map<String, SiteLink.State> sites) {
         return Router.stateOf(it, isLinked(it, sites), Verdict.UNKNOWN).mayHaveStopped();
@@ -263,10 +265,11 @@ public final class CatalogKeeper {
     }
 
     /**
-     * A service on another machine that this node registers shows that the network works, as a peer
-     * does.
+     * Returns the number of other processes that this node can reach, as evidence that its own network works. This is
+     * the number of responsive peers, plus one if this node registers a reachable external instance on another machine
+     * of this site.
      */
-    private int contacts() {
+    private int reachableProcesses() {
         boolean hasService = Stream.ofNullable(self())
                 .flatMap(it -> it.externalInstances().stream())
                 .anyMatch(it -> it.state() == ExternalState.ELSEWHERE

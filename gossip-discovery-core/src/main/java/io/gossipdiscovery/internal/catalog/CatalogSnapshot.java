@@ -29,12 +29,15 @@ import org.pcollections.TreePMap;
 public final class CatalogSnapshot implements Catalog {
     private static final Lists NO_LISTS = new Lists(List.of(), Map.of(), List.of(), List.of(), Map.of());
 
-    /** A reader that is more versions behind than this has to compare all services. */
+    /**
+     * The number of versions in the change log. For an older snapshot, {@link #changedSince} reports all services as
+     * changed.
+     */
     private static final int MAX_VERSIONS = 16;
 
     private final long version;
 
-    /** The services by their plain names in lower case. */
+    /** The services by their plain names (without a site suffix) in lower case. */
     private final PSortedMap<String, Lists> byService;
 
     /** The services that each of the latest versions may have changed. */
@@ -43,10 +46,10 @@ public final class CatalogSnapshot implements Catalog {
     private final List<Site> sites;
 
     /**
-     * The last known name of the local site. It outlives the link nodes, so that an ingress can
-     * still resolve names such as {@code orders--east}.
+     * The last known name of the local site. It is retained after all link nodes have gone, so that an ingress can
+     * still resolve names with the local site's suffix, such as {@code orders--east}.
      */
-    private final Optional<String> lastHome;
+    private final Optional<String> lastLocalSite;
 
     /** Shared by all snapshots of a node, because it caches the selections. */
     private final Router router;
@@ -57,17 +60,17 @@ public final class CatalogSnapshot implements Catalog {
     private volatile @Nullable List<String> names;
 
     /**
-     * The entries of one service in all sites.
+     * The catalog entries of one service in all sites.
      *
-     * @param copies the copies of each external instance, the winner first
+     * @param copies the registrations of each external instance by different nodes, in order of precedence
      */
     record Service(List<CatalogEntry> entries, Map<Instance.Key, List<Registration>> copies) {}
 
     /**
-     * The answers to the lookups of one service.
+     * The precomputed instance lists of one service.
      *
-     * @param imports the instances of all other sites, in the order of those sites
-     * @param failover those of the imports to which calls to the plain name may go
+     * @param imports the instances imported from other sites, in failover order
+     * @param failover the imported instances to which calls without a site suffix may fail over
      */
     private record Lists(
             List<CatalogEntry> local,
@@ -76,7 +79,10 @@ public final class CatalogSnapshot implements Catalog {
             List<CatalogEntry> failover,
             Map<Instance.Key, List<Registration>> copies) {
 
-        /** Imports are left out if there is no link to their site. */
+        /**
+         * Builds the lists from the latest entries of a service, reusing each list that has not changed. Instances of a
+         * site to which there is no link are omitted.
+         */
         Lists next(Service service, List<Site> sites) {
             List<CatalogEntry> here = new ArrayList<>(service.entries.size());
             Map<String, List<CatalogEntry>> found = new HashMap<>();
@@ -108,14 +114,14 @@ public final class CatalogSnapshot implements Catalog {
             PSortedMap<String, Lists> byService,
             PSortedMap<Long, Set<String>> changes,
             List<Site> sites,
-            Optional<String> lastHome,
+            Optional<String> lastLocalSite,
             Router router,
             RecentLookups lookups) {
         this.version = version;
         this.byService = byService;
         this.changes = changes;
         this.sites = sites;
-        this.lastHome = home().or(() -> lastHome);
+        this.lastLocalSite = home().or(() -> lastLocalSite);
         this.router = router;
         this.lookups = lookups;
     }
@@ -158,7 +164,7 @@ public final class CatalogSnapshot implements Catalog {
             return this;
         }
         var log = changes.plus(version + 1, Set.copyOf(changed.keySet())).minus(version + 1 - MAX_VERSIONS);
-        return new CatalogSnapshot(version + 1, next, log, reuse(nextSites, sites), lastHome, router, lookups);
+        return new CatalogSnapshot(version + 1, next, log, reuse(nextSites, sites), lastLocalSite, router, lookups);
     }
 
     private List<String> knownImportsOf(Site site) {
@@ -224,7 +230,8 @@ public final class CatalogSnapshot implements Catalog {
     }
 
     /**
-     * Returns the names under which {@link #services} lists the services with these plain names.
+     * Returns the names that {@link #services} lists for the given services, including names with a site suffix, such
+     * as {@code orders--west}.
      */
     public SortedSet<String> namesOf(Set<String> services) {
         SortedSet<String> all = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
@@ -244,7 +251,7 @@ public final class CatalogSnapshot implements Catalog {
     @Override
     public List<CatalogEntry> all(String service) {
         List<CatalogEntry> local = find(service).local;
-        if (lastHome.isEmpty()) {
+        if (lastLocalSite.isEmpty()) {
             return local;
         }
         ServiceName name = ServiceName.parse(service);
@@ -253,7 +260,7 @@ public final class CatalogSnapshot implements Catalog {
         }
         Lists plain = find(name.service());
         return plain.bySite.getOrDefault(
-                name.site().get(), local.isEmpty() && name.site().equals(lastHome) ? plain.local : local);
+                name.site().get(), local.isEmpty() && name.site().equals(lastLocalSite) ? plain.local : local);
     }
 
     @Override
@@ -285,16 +292,16 @@ public final class CatalogSnapshot implements Catalog {
     public Optional<String> home() {
         return sites.isEmpty()
                 ? Optional.empty()
-                : Optional.of(SiteLinks.leading(sites.stream()
+                : Optional.of(SiteLinks.authoritativeReport(sites.stream()
                                 .flatMap(it -> it.links().stream())
                                 .toList())
                         .home());
     }
 
     /**
-     * Returns the best copy or deregistration of an external instance that is not from {@code
-     * self}, or null if there is none. An unconfirmed instance counts as a copy, so that it keeps
-     * its version when this node takes it over.
+     * Returns the registration or tombstone of an external instance that has the highest precedence among those of
+     * other nodes, or null if there is none. If no live node has published one, the last registration of an unconfirmed
+     * instance is returned, so that the instance keeps its version when this node registers it.
      */
     @Nullable
     ExternalInstance registeredByOthers(Instance.Key key, NodeId self) {

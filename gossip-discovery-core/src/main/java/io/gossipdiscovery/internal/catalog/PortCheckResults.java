@@ -13,15 +13,15 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What the checks have shown about the ports of instances that nobody confirms. A port is closed if
- * it refuses a connection, or keeps timing out while this node reaches others. If many ports fail
- * at once, this node's own network is the likelier cause, so the failures do not count. Not
- * thread-safe.
+ * Tracks the results of port checks for instances that may have stopped, such as those of a suspect or dead member. A
+ * port is considered closed if it refuses a connection, or if it times out repeatedly while this node can reach other
+ * processes. If many ports fail at once, the failures are ignored, because this node's own network is the more likely
+ * cause. Not thread-safe.
  */
 final class PortCheckResults {
     /**
-     * How long a refusal waits before it is final, if a firewall could be the cause. Meanwhile, the
-     * checks of other ports can show that all connections are refused.
+     * The delay before a port that has refused a connection is considered closed, if a firewall could be the cause. It
+     * gives the checks of other ports time to reveal that all connections are refused.
      */
     private static final long REFUSAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -37,36 +37,41 @@ final class PortCheckResults {
     /** The instances of each service whose ports are checked. No list is empty. */
     private final Map<String, List<Registration>> byService = new HashMap<>();
 
-    /** The local site has the empty key. A site is removed together with its last port. */
+    /**
+     * The port statistics by site name, with an empty key for the local site. An entry is removed together with its
+     * last port.
+     */
     private final Map<Optional<String>, SitePorts> sites = new HashMap<>();
 
     /** The services for whose ports the verdict has changed since {@link #takeChanges}. */
     private Set<String> changed = new HashSet<>();
 
     /** The number of other processes of this site from which this node currently hears. */
-    private int contacts;
+    private int reachableProcesses;
 
     /** The conclusion from the checks of one port. */
     enum Verdict {
         UNKNOWN,
-        /** A recent check was answered, and nothing suggests that another program did so. */
+        /** A recent check succeeded, and there is no indication that another program has taken over the port. */
         ANSWERING,
         SILENT,
         REFUSED
     }
 
-    /** Sums up the ports of one site, so that a result need not look at the other ports. */
+    /**
+     * Aggregates the check results of one site, so that a new result can be evaluated without iterating over all ports.
+     */
     private static final class SitePorts {
         final Optional<String> name;
         int size;
 
-        /** The number of ports for each latest result. */
+        /** The number of ports by their latest result, indexed by the ordinal of the {@link Result}. */
         private final int[] counts = new int[Result.values().length];
 
-        /** The ports whose timeouts currently count against them. */
+        /** The ports whose latest check timed out, unless this was attributed to this node's own network. */
         final Set<Port> silent = new LinkedHashSet<>();
 
-        /** The ports whose refusal currently counts against them. */
+        /** The ports that have refused a connection, unless this was attributed to this node's own network. */
         final Set<Port> refusing = new LinkedHashSet<>();
 
         SitePorts(Optional<String> name) {
@@ -94,16 +99,19 @@ final class PortCheckResults {
         /** The instances at this port. */
         final List<Registration> instances = new ArrayList<>(1);
 
-        /** The latest result that says something about the port. */
+        /** The latest conclusive result, or {@code LOCAL_ERROR} if there has been none. */
         Result last = Result.LOCAL_ERROR;
 
         /** Whether the latest check has failed, or could not be made. */
         boolean isFailing;
 
         boolean isFresh;
-        int silences;
+        int consecutiveTimeouts;
 
-        /** A port that has refused is not checked again, because another program may take it. */
+        /**
+         * Whether the port has refused a connection. Such a port is not checked again, because another program may have
+         * opened it since.
+         */
         boolean hasRefused;
 
         long refusalFinalNanos;
@@ -123,7 +131,7 @@ final class PortCheckResults {
         }
 
         Verdict verdict() {
-            if (hasRefused || silences > 0) {
+            if (hasRefused || consecutiveTimeouts > 0) {
                 return hasRefused ? Verdict.REFUSED : Verdict.SILENT;
             }
             return last == Result.ACCEPTED && isFresh && !isUntrusted ? Verdict.ANSWERING : Verdict.UNKNOWN;
@@ -138,7 +146,10 @@ final class PortCheckResults {
         return ports.isEmpty();
     }
 
-    /** Sets the instances of a service whose ports are checked. Other results are discarded. */
+    /**
+     * Sets the instances of a service whose ports need to be checked. The results for ports that no longer need checks
+     * are discarded.
+     */
     void update(String service, List<Registration> latest) {
         List<Registration> before = byService.getOrDefault(service, List.of());
         byService.compute(service, (key, old) -> latest.isEmpty() ? null : latest);
@@ -176,7 +187,10 @@ final class PortCheckResults {
         }
     }
 
-    /** Passes the state of a port on to its schedule and its services. */
+    /**
+     * Schedules further checks of a port, or cancels them after a refused connection. If the port's verdict has
+     * changed, marks the services at that port as changed.
+     */
     private void refresh(Port port) {
         if (port.hasRefused) {
             checks.cancel(port.target);
@@ -189,9 +203,9 @@ final class PortCheckResults {
         }
     }
 
-    void setContacts(int contacts) {
-        this.contacts = contacts;
-        sites.values().forEach(this::excuseIfManyFail);
+    void setReachableProcesses(int reachableProcesses) {
+        this.reachableProcesses = reachableProcesses;
+        sites.values().forEach(this::ignoreFailuresIfWidespread);
     }
 
     Verdict verdict(Target target) {
@@ -227,13 +241,13 @@ final class PortCheckResults {
         }
         port.isFresh = isFresh;
         port.isFailing = result != Result.ACCEPTED && result != Result.STALLED;
-        boolean isNews = result != port.last && result != Result.LOCAL_ERROR;
+        boolean hasChanged = result != port.last && result != Result.LOCAL_ERROR;
         if (result != Result.LOCAL_ERROR) {
             record(port, result, nowNanos);
-            excuseIfManyFail(port.site);
+            ignoreFailuresIfWidespread(port.site);
         }
         refresh(port);
-        return isNews;
+        return hasChanged;
     }
 
     private void record(Port port, Result result, long nowNanos) {
@@ -241,7 +255,7 @@ final class PortCheckResults {
         site.add(port, -1);
         port.last = result;
         site.add(port, 1);
-        port.silences = result == Result.NO_REPLY ? port.silences + 1 : 0;
+        port.consecutiveTimeouts = result == Result.NO_REPLY ? port.consecutiveTimeouts + 1 : 0;
         port.hasRefused = result == Result.REFUSED;
         port.isUntrusted |= port.isFailing;
         site.silent.remove(port);
@@ -249,16 +263,17 @@ final class PortCheckResults {
         if (port.isFailing) {
             (port.hasRefused ? site.refusing : site.silent).add(port);
         }
-        boolean mayBeFirewall = (site.name.isPresent() || contacts == 0) && site.size >= MANY_REFUSALS;
+        boolean mayBeFirewall = (site.name.isPresent() || reachableProcesses == 0) && site.size >= MANY_REFUSALS;
         port.refusalFinalNanos = nowNanos + (mayBeFirewall ? REFUSAL_NANOS : 0);
     }
 
     /**
-     * Takes a new instance of a service as the replacement of the oldest unconfirmed one, whose
-     * open port then proves nothing. Behind a proxy that keeps ports open, each crash would
-     * otherwise add an instance that seems to run, until these outnumber the real ones.
+     * Marks one checked port of a service in the local site as untrusted, starting with the oldest unconfirmed
+     * instance. Called for each new instance, which has presumably replaced a failed one. Behind a proxy that keeps
+     * ports open, each crashed instance would otherwise still appear to be running, until these instances outnumber the
+     * real ones.
      */
-    void distrustOne(String service) {
+    void distrustReplacedInstance(String service) {
         for (Registration it : byService.getOrDefault(service, List.of())) {
             Port port = portOf(it);
             if (!port.isUntrusted && port.site.name.isEmpty()) {
@@ -274,19 +289,19 @@ final class PortCheckResults {
      * are discarded if most of the site is unreachable. Refusals are stronger evidence, so they are
      * discarded only if all of it is.
      */
-    private void excuseIfManyFail(SitePorts site) {
-        int reached = site.accepting() + (site.name.isEmpty() ? contacts : 0);
+    private void ignoreFailuresIfWidespread(SitePorts site) {
+        int reached = site.accepting() + (site.name.isEmpty() ? reachableProcesses : 0);
         if (site.count(Result.NO_REPLY) > Math.max(1, reached)) {
-            excuse(site.silent);
+            clearFailures(site.silent);
         }
         if (site.count(Result.REFUSED) >= MANY_REFUSALS && reached == 0) {
-            excuse(site.refusing);
+            clearFailures(site.refusing);
         }
     }
 
-    private void excuse(Set<Port> failed) {
+    private void clearFailures(Set<Port> failed) {
         for (Port port : failed) {
-            port.silences = 0;
+            port.consecutiveTimeouts = 0;
             port.hasRefused = false;
             refresh(port);
         }
@@ -298,7 +313,7 @@ final class PortCheckResults {
         if (port == null || port.hasRefused) {
             return port != null && nowNanos - port.refusalFinalNanos >= 0;
         }
-        return port.silences >= TcpProbe.MAX_SILENT
-                && (contacts > 0 || sites.values().stream().anyMatch(it -> it.accepting() > 0));
+        return port.consecutiveTimeouts >= TcpProbe.MAX_SILENT
+                && (reachableProcesses > 0 || sites.values().stream().anyMatch(it -> it.accepting() > 0));
     }
 }

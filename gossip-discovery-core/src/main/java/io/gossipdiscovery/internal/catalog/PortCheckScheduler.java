@@ -1,6 +1,7 @@
 package io.gossipdiscovery.internal.catalog;
 
 import io.gossipdiscovery.internal.catalog.Caller.WantedCheck;
+import io.gossipdiscovery.internal.catalog.PortCheckDemand.Key;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.ServiceName;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,14 +23,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when this node connects to a port in order to check it, both for the catalog's
- * unconfirmed instances and for those that a load balancer has ejected.
+ * A priority queue of port checks, which decides when each starts and limits how many run at once. A check is a TCP
+ * connection to an instance, and a {@link PortCheckDemand} says who needs its result.
  *
- * <p>A check must not harm what it checks. MariaDB, for example, blocks a host after 100
- * connections without a login. So a port is checked every second only while a {@link Caller} on this
- * node calls its service. Otherwise it is checked at once, and then after pauses that keep
- * doubling. A mere suspect is not checked at all unless its service was called or looked up lately,
- * because an overload causes many suspicions.
+ * <p>While this application calls a service, the ports of that service are checked every second. Otherwise, a port is
+ * checked at once, and then with {@linkplain PortCheckBackoff exponential backoff}.
  *
  * <p>This class has no clock, does no I/O and is not thread-safe.
  */
@@ -42,29 +41,21 @@ public final class PortCheckScheduler {
      */
     private static final int MAX_RUNNING = 64;
 
-    /** The time between two checks of a service that is called, and after a first failure. */
+    /** The time between two checks of a port while this application calls its service. */
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    /** The first pause after an accepted connection, if the service is not called. */
-    private static final long FIRST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-    /**
-     * The longest pause after a failure, so that an instance is checked again before it expires.
-     */
-    private static final long MAX_FAILED_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     /** A result is stale if the next check follows later than this. */
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** How long a schedule is remembered after its next check would have been due. */
+    /** How long the backoff of a port that needs no more checks is kept, from when its next check was due. */
     private static final long MEMORY_NANOS = TimeUnit.HOURS.toNanos(1);
 
-    /** In a cluster with more nodes than this, the interval grows with their number. */
+    /** Limits how often all nodes together check one port. In a cluster with more nodes, each checks less often. */
     private static final int CHECKS_PER_SECOND = 50;
 
     private final RecentLookups lookups;
 
-    /** All schedules, including those that are only remembered. */
+    /** All schedules, including those that are kept only for their backoff. */
     private final Map<Key, Schedule> schedules = new HashMap<>();
 
     /** The schedules of the ports that the catalog wants to have checked. */
@@ -74,14 +65,14 @@ public final class PortCheckScheduler {
     private final List<Schedule> ofBalancers = new ArrayList<>();
 
     /**
-     * The schedules whose next check waits for its time or for a free place, the urgent ones first.
-     * Only {@link #plan} changes the fields by which it is sorted.
+     * The schedules whose next check has not started yet: the urgent ones first, and then by due time.
+     * Only {@link #plan} changes the fields by which this set is sorted.
      */
     private final NavigableSet<Schedule> queue = new TreeSet<>(Comparator.comparing((Schedule it) -> !it.isUrgent)
             .thenComparing((one, other) -> Long.signum(one.dueNanos - other.dueNanos))
             .thenComparingLong(it -> it.number));
 
-    /** The plain names of the services that the load balancers are calling, in lower case. */
+    /** The services that this application is calling, in lower case and without a suffix such as {@code --west}. */
     private Set<String> called = Set.of();
 
     private long intervalNanos = INTERVAL_NANOS;
@@ -91,13 +82,13 @@ public final class PortCheckScheduler {
     /** The checks that have started and not ended. */
     private final Map<Check, Schedule> running = new IdentityHashMap<>();
 
-    /** One attempt to connect. Report its end exactly once. */
+    /** One attempt to connect. Pass its result to {@link #end} exactly once. */
     public sealed interface Check {
         Target target();
     }
 
     /**
-     * The check of an instance that nobody confirms.
+     * The check of an instance that may have stopped, for example because its node is suspect or dead.
      *
      * @param node the node that ran the instance itself, or empty if the instance was external
      */
@@ -116,24 +107,15 @@ public final class PortCheckScheduler {
         }
     }
 
-    /**
-     * A port to check.
-     *
-     * @param owner the load balancer that asks, or the node that ran the instance, so that a new
-     *     process at the address has a new schedule
-     */
-    private record Key(Target target, Object owner) {}
-
+    /** The timing of the checks of one port. */
     private static final class Schedule {
         final long number;
         final Key key;
+        final PortCheckBackoff backoff = new PortCheckBackoff();
 
-        // A schedule is wanted either for instances of the catalog or for a request of a balancer.
-        // If it has neither, it is only remembered.
-        List<Registration> instances = List.of();
-
+        /** Null while nobody needs the port to be checked. */
         @Nullable
-        WantedCheck request;
+        PortCheckDemand demand;
 
         boolean isRunning;
         boolean isCalled;
@@ -141,14 +123,6 @@ public final class PortCheckScheduler {
         boolean isUrgent;
         long dueNanos;
         long startNanos;
-
-        /** The time from the start of the last check to the next, if the service is not called. */
-        long pauseNanos;
-
-        // These two double independently. A failed check costs the instance nothing, so it is
-        // repeated soon, but it does not start the pauses between accepted connections again.
-        long acceptedPauseNanos = FIRST_PAUSE_NANOS;
-        long failedPauseNanos = INTERVAL_NANOS;
 
         Schedule(long number, Key key, long nowNanos) {
             this.number = number;
@@ -161,53 +135,46 @@ public final class PortCheckScheduler {
         this.lookups = lookups;
     }
 
-    /** Sets the time for the calls that follow. */
+    /** Sets the current time, which the other methods use. */
     void setTime(long nowNanos) {
         this.nowNanos = nowNanos;
     }
 
-    /** Asks for checks of the port that these instances share, until they are cancelled. */
+    /** Schedules checks of the port that these instances share, until {@link #cancel} is called for that port. */
     void request(List<Registration> instances) {
-        Registration first = instances.get(0);
-        Schedule it = requested.get(first.target);
-        Optional<NodeId> node = first.external == null ? Optional.of(first.node) : Optional.empty();
-        if (it == null || !it.key.owner.equals(node)) {
-            cancel(first.target);
-            it = scheduleOf(new Key(first.target, node));
-            requested.put(first.target, it);
+        Schedule it = scheduleFor(new PortCheckDemand.OfCatalog(instances));
+        Target target = it.key.target();
+        if (requested.get(target) != it) {
+            cancel(target);
+            requested.put(target, it);
         }
-        it.instances = instances;
         plan(it);
     }
 
     void cancel(Target target) {
         Schedule it = requested.remove(target);
         if (it != null) {
-            it.instances = List.of();
+            it.demand = null;
             plan(it);
         }
     }
 
-    private Schedule scheduleOf(Key key) {
-        return schedules.computeIfAbsent(key, any -> new Schedule(nextNumber++, key, nowNanos));
+    private Schedule scheduleFor(PortCheckDemand demand) {
+        Schedule it = schedules.computeIfAbsent(demand.key(), key -> new Schedule(nextNumber++, key, nowNanos));
+        it.demand = demand;
+        return it;
     }
 
     /** Gives a schedule its place in the queue, or takes it out if it needs no check now. */
     private void plan(Schedule it) {
-        WantedCheck request = it.request;
-        boolean isCalled = it.key.owner instanceof Caller source && request != null && source.isActive(nowNanos);
-        boolean isNeeded = request != null;
-        // An index avoids allocating an iterator in each sweep.
-        for (int i = 0; i < it.instances.size(); i++) {
-            Registration instance = it.instances.get(i);
-            isCalled |= called.contains(instance.service());
-            isNeeded |= isCalled || !isMereSuspect(instance) || lookups.contains(instance.service());
-        }
+        PortCheckDemand demand = it.demand;
+        boolean isCalled = demand != null && demand.isCalled(called, nowNanos);
+        boolean isNeeded = isCalled || demand != null && demand.isNeededWithoutCalls(lookups);
         boolean isQueued = isNeeded && !it.isRunning;
-        boolean isUrgent = request != null && request.isUrgent();
-        long interval = request != null ? INTERVAL_NANOS : intervalNanos;
-        long pause = isCalled ? Math.min(interval, it.pauseNanos) : it.pauseNanos;
-        long dueNanos = it.startNanos + (isUrgent ? 0 : pause);
+        boolean isUrgent = demand != null && demand.isUrgent();
+        long interval = demand instanceof PortCheckDemand.OfBalancer ? INTERVAL_NANOS : intervalNanos;
+        long delay = isCalled ? Math.min(interval, it.backoff.delayNanos()) : it.backoff.delayNanos();
+        long dueNanos = it.startNanos + (isUrgent ? 0 : delay);
         it.isCalled = isNeeded ? isCalled : it.isCalled;
         if (isQueued != it.isQueued || isUrgent != it.isUrgent || dueNanos != it.dueNanos) {
             queue.remove(it);
@@ -218,10 +185,6 @@ public final class PortCheckScheduler {
                 queue.add(it);
             }
         }
-    }
-
-    private static boolean isMereSuspect(Registration it) {
-        return !it.isUnconfirmed && it.instance.site().isEmpty();
     }
 
     /**
@@ -240,16 +203,14 @@ public final class PortCheckScheduler {
     }
 
     /**
-     * A schedule outlives the reason for its checks. Otherwise, an instance that becomes
-     * unconfirmed again and again would be checked at once each time.
+     * Returns whether an unused schedule can be deleted. The backoff of an open port is kept for a while, so that an
+     * instance which becomes unconfirmed repeatedly is not checked at once each time.
      */
     private boolean mayForget(Schedule it) {
-        boolean hasAccepted = it.acceptedPauseNanos > FIRST_PAUSE_NANOS;
-        return it.instances.isEmpty()
-                && it.request == null
+        return it.demand == null
                 && !it.isRunning
-                && (!hasAccepted
-                        || nowNanos - it.startNanos > it.pauseNanos + MEMORY_NANOS
+                && (!it.backoff.hasAccepted()
+                        || nowNanos - it.startNanos > it.backoff.delayNanos() + MEMORY_NANOS
                         || schedules.size() > UnconfirmedInstances.MAX_ROWS);
     }
 
@@ -259,7 +220,7 @@ public final class PortCheckScheduler {
         List<Check> started = new ArrayList<>();
         while (hasDueCheck() && running.size() < (queue.first().isUrgent ? MAX_RUNNING : MAX_RUNNING / 2)) {
             Schedule it = queue.first();
-            Check check = checkOf(it);
+            Check check = Objects.requireNonNull(it.demand).newCheck(nowNanos);
             running.put(check, it);
             started.add(check);
             it.isRunning = true;
@@ -269,31 +230,20 @@ public final class PortCheckScheduler {
         return started;
     }
 
-    private Check checkOf(Schedule it) {
-        if (it.request != null) {
-            return new BalancerCheck(it.request, nowNanos);
-        }
-        Registration first = it.instances.get(0);
-        Optional<NodeId> node = first.external == null ? Optional.of(first.node) : Optional.empty();
-        return new InstanceCheck(first.instance, node, nowNanos);
-    }
-
     private void readWantedChecks(List<Caller> callers) {
         List<Schedule> before = List.copyOf(ofBalancers);
-        before.forEach(it -> it.request = null);
+        before.forEach(it -> it.demand = null);
         ofBalancers.clear();
         for (Caller source : callers) {
             for (WantedCheck request : source.wantedChecks()) {
-                Schedule it = scheduleOf(new Key(request.target(), source));
-                it.request = request;
-                ofBalancers.add(it);
+                ofBalancers.add(scheduleFor(new PortCheckDemand.OfBalancer(source, request)));
             }
         }
         before.forEach(this::plan);
         ofBalancers.forEach(this::plan);
     }
 
-    /** Returns whether further results will follow soon. */
+    /** Returns whether a check is running or due, so that further results will follow soon. */
     boolean isBusy() {
         return !running.isEmpty() || hasDueCheck();
     }
@@ -303,30 +253,21 @@ public final class PortCheckScheduler {
     }
 
     /**
-     * Records the end of a check, and returns whether its result is fresh, which means that the
-     * next check follows soon.
+     * Records the end of a check, and schedules the next one. Returns whether the next check follows within
+     * {@link #FRESH_NANOS}, because only then may a successful result be trusted in the meantime.
      */
     public boolean end(Check check, boolean wasAccepted) {
         Schedule it = running.remove(check);
         if (it == null) {
-            return false; // it was abandoned
+            return false; // abandonRunning has already ended this check
         }
         it.isRunning = false;
         if (it.isCalled) {
-            it.acceptedPauseNanos = FIRST_PAUSE_NANOS;
+            it.backoff.reset();
         }
-        if (it.isCalled || wasAccepted) {
-            it.failedPauseNanos = INTERVAL_NANOS;
-        }
-        if (wasAccepted) {
-            it.pauseNanos = it.acceptedPauseNanos;
-            it.acceptedPauseNanos *= 2;
-        } else {
-            it.pauseNanos = it.failedPauseNanos;
-            it.failedPauseNanos = Math.min(2 * it.failedPauseNanos, MAX_FAILED_PAUSE_NANOS);
-        }
+        it.backoff.checkEnded(wasAccepted);
         plan(it);
-        return it.pauseNanos <= FRESH_NANOS;
+        return it.backoff.delayNanos() <= FRESH_NANOS;
     }
 
     /** Gives up the running checks, whose results are lost if the event loop is replaced. */

@@ -8,19 +8,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The services that were looked up on this node in the last one to two minutes. The ports of their
- * suspects are worth checking. Any thread may record a lookup, which needs no clock.
+ * Tracks the services that were looked up on this node in the last one to two minutes, so that port checks of suspect
+ * instances can be limited to services in use. Any thread may record a lookup.
  */
 public final class RecentLookups {
 
-    /** A lookup counts for at least this long. */
+    /** The minimum time for which a lookup is remembered. */
     private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private volatile Set<String> current = ConcurrentHashMap.newKeySet();
     private Set<String> previous = Set.of();
     private long periodStartNanos;
 
-    /** Records a lookup on the node from which a catalog comes. Unknown names are ignored. */
+    /** Records that a service was looked up in the given catalog. Unknown service names are ignored. */
     public static void record(Catalog catalog, String name) {
         if (catalog instanceof CatalogSnapshot snapshot) {
             Set<String> names = snapshot.lookups.current;

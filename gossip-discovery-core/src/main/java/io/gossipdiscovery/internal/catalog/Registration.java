@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one member says about one instance, which it either runs itself or registers for another
+ * One member's registration of an instance, which the member either runs itself or registers on behalf of another
  * process.
  */
 final class Registration {
@@ -33,7 +33,8 @@ final class Registration {
     boolean isUnconfirmed;
 
     /**
-     * The latest result of {@link #entry}, so that a change of one instance allocates no others.
+     * The cached result of {@link #entry}, which is reused when the service is rebuilt because another instance has
+     * changed.
      */
     private @Nullable CatalogEntry entry;
 
@@ -42,13 +43,16 @@ final class Registration {
         this.instance = instance;
         this.target = Target.of(instance);
         this.external = external;
-        // The state of a member says something only about the instances on its own machine.
+        // An instance inherits the suspect or flapping state of its member only if both run on the same machine.
         boolean sharesMachine = external == null || is(ExternalState.BESIDE);
         this.isSuspect = sharesMachine ? member.isUnresponsive() : is(ExternalState.UNREACHABLE);
         this.isFlapping = sharesMachine && member.isFlapping();
     }
 
-    /** Returns whether two versions of a member would register an unchanged instance alike. */
+    /**
+     * Returns whether two snapshots of a member agree in everything that a registration takes from them: the node id,
+     * and whether the member is unresponsive or flapping.
+     */
     static boolean isSameState(Member one, Member other) {
         return one.id().equals(other.id())
                 && one.isUnresponsive() == other.isUnresponsive()

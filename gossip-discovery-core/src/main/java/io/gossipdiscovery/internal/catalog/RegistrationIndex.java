@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  * names are in lower case. Not thread-safe.
  */
 final class RegistrationIndex {
-    /** Of several copies of an external instance, the catalog lists the one that sorts first. */
+    /**
+     * The order of precedence if several nodes register the same external instance, with the highest version first. The
+     * catalog lists only the first registration.
+     */
     private static final Comparator<Registration> RANK = Comparator.comparing(
                     (Registration it) -> -externalOf(it).version())
             .thenComparing(it -> externalOf(it).isDeregistered())
@@ -37,15 +40,15 @@ final class RegistrationIndex {
     /** The registrations of each service, sorted by node. No list is empty. */
     private final Map<String, List<Registration>> byService = new HashMap<>();
 
-    /** How often replying members use each address, for gossip or for an instance of their own. */
+    /** Reference counts of the addresses that responsive members use, either for gossip or for their own instances. */
     private final Map<Target, Integer> addressesInUse = new HashMap<>();
 
     /**
      * The registrations of one service.
      *
-     * @param listed the instances that members run, sorted by node, and then the external ones,
-     *     sorted by key
-     * @param copies all copies and deregistrations of each external instance, the winner first
+     * @param listed the instances that members run, sorted by node, and then the external ones, sorted by key
+     * @param copies the registrations and tombstones of each external instance by different nodes, in order of
+     *     precedence
      */
     record Listing(List<Registration> listed, Map<Instance.Key, List<Registration>> copies) {}
 
@@ -67,7 +70,10 @@ final class RegistrationIndex {
         return member != null && member.status().isLive() && !member.isUnresponsive();
     }
 
-    /** Returns the addresses that a member uses, or none unless it replies. */
+    /**
+     * Returns the gossip address of a member and the addresses of its own instances, or an empty list if the member is
+     * not live and responsive.
+     */
     static List<Target> addressesOf(@Nullable Member member) {
         List<Target> all = new ArrayList<>();
         if (member != null && isReplying(member)) {
@@ -161,7 +167,10 @@ final class RegistrationIndex {
         return new Listing(listed, copies);
     }
 
-    /** An instance that a member runs itself hides an external one with its id or its address. */
+    /**
+     * Appends the registration with the highest precedence of each external instance to the list. An external instance
+     * is omitted if it is deregistered, or if a member runs an instance with the same id or address.
+     */
     private static void addExternal(List<Registration> own, Collection<List<Registration>> copies) {
         Set<Object> taken = new HashSet<>();
         for (Registration it : own) {

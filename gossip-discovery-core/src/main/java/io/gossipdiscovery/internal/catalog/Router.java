@@ -129,10 +129,10 @@ public final class Router {
     }
 
     /**
-     * Returns a router whose selections do not count as {@linkplain RecentLookups lookups}. It is
-     * for code that follows all changes, whether or not anybody needs the service.
+     * Returns a router whose selections are not recorded as {@linkplain RecentLookups lookups}, and therefore trigger
+     * no port checks. Intended for code that watches the catalog regardless of which services the application uses.
      */
-    public Router inBackground() {
+    public Router withoutRecordingLookups() {
         return new Router(filter, needsPort, failsOver, false);
     }
 
@@ -236,12 +236,12 @@ public final class Router {
     }
 
     /**
-     * Returns the last resorts that count as healthy, so that a fault of discovery does not
-     * overload the rest. These are the instances that flap or that answer their checks, provided
-     * that they outnumber the healthy ones. Envoy calls this the panic threshold.
+     * Returns the last-resort instances that are treated as healthy, so that a failure of discovery itself does not
+     * overload the few remaining healthy instances. These are the instances that are flapping or that pass their port
+     * checks, provided that they outnumber the healthy ones. This is similar to Envoy's panic threshold.
      *
-     * <p>If no instance is healthy, those whose own node has failed stay a last resort, so that
-     * calls can fail over to another site.
+     * <p>If no instance is healthy, instances whose own node has failed remain a last resort, so that calls can fail
+     * over to another site.
      */
     private static Set<CatalogEntry> promoted(Map<CatalogEntry, InstanceState> states) {
         long healthy = states.values().stream().filter(UP::equals).count();
@@ -289,9 +289,10 @@ public final class Router {
     }
 
     /**
-     * An instance that answers its checks probably runs, so it shares the calls with the suspects.
-     * That does not apply to imports: all of a site become unconfirmed at once, and the first to be
-     * checked would get all calls. A suspect that was already draining has probably stopped.
+     * Returns the state by which an instance is ranked among the last resorts. A local instance that passes its port
+     * checks is probably running and ranks as {@code SUSPECT}. Imported instances are excluded, because all instances
+     * of a site become unconfirmed together, and the first one to be checked would get all calls. A suspect instance
+     * that was already draining has probably stopped and ranks as {@code DEAD}.
      */
     private static InstanceState rankedAs(CatalogEntry entry, InstanceState state) {
         if (entry.site().isEmpty() && isAnswering(entry, state)) {
@@ -330,8 +331,9 @@ public final class Router {
     }
 
     /**
-     * Returns the state of an instance for one caller. What gossip knows about the node is more
-     * serious than an ejection, and only an instance that is up counts as an outlier.
+     * Combines the catalog state of an instance with the observations of one load balancer. An ejected instance is
+     * {@code EJECTED}, unless it is flapping or may have stopped. An outlier is {@code OUTLIER} only if it is otherwise
+     * {@code UP}.
      */
     public static InstanceState stateForCaller(InstanceState state, boolean isEjected, boolean isOutlier) {
         if (isEjected && !state.mayHaveStopped() && state != FLAPPING) {
@@ -340,7 +342,10 @@ public final class Router {
         return isOutlier && state == UP ? InstanceState.OUTLIER : state;
     }
 
-    /** Creates a selection. The maps have the states of all instances, and lose the called ones. */
+    /**
+     * Creates a selection. The instances that get calls are removed from the two maps, which must initially contain the
+     * states of all instances.
+     */
     private static Selection selectionOf(
             List<Candidate<CatalogEntry>> candidates,
             List<Candidate<CatalogEntry>> called,

@@ -17,15 +17,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the link nodes report about the other sites: their order, and whether they are connected.
- * The last report of a link node that has gone stays while unconfirmed imports need it. Not
- * thread-safe.
+ * Tracks what the link nodes report about other sites: their failover order, and whether they are connected. The last
+ * report of a departed link node is retained as long as instances that it imported remain in the catalog as
+ * unconfirmed. Not thread-safe.
  */
 final class SiteLinks {
     private final Map<NodeId, List<Site.Link>> live = new TreeMap<>();
     private final Map<NodeId, List<Site.Link>> gone = new TreeMap<>();
 
-    /** Follows the change of a member. Either argument is null if the member is unknown. */
+    /**
+     * Updates the link reports after a member has changed. {@code before} is null for a new member, and {@code after}
+     * is null for a removed one.
+     */
     void replace(@Nullable Member before, @Nullable Member after) {
         if (before != null && live.remove(before.id()) != null) {
             gone.put(before.id(), linksOf(before, false));
@@ -45,9 +48,10 @@ final class SiteLinks {
     }
 
     /**
-     * Returns the sites in the order of failover, without their services.
+     * Returns the sites in failover order, without their services.
      *
-     * @param hasImports whether a node has left unconfirmed imports of a site behind
+     * @param hasImports tests whether the catalog still has unconfirmed instances that the given node imported from the
+     *     given site
      */
     List<Site> sites(BiPredicate<NodeId, String> hasImports) {
         Predicate<Site.Link> isNeeded =
@@ -65,12 +69,16 @@ final class SiteLinks {
                 .add(it));
         return bySite.entrySet().stream()
                 .map(it -> new Site(it.getKey(), it.getValue(), List.of()))
-                .sorted(Comparator.comparingInt(site -> leading(site.links()).order()))
+                .sorted(Comparator.comparingInt(
+                        site -> authoritativeReport(site.links()).order()))
                 .toList();
     }
 
-    /** Returns the report that counts if link nodes disagree: of those that reply, the earliest. */
-    static SiteLink leading(Collection<Site.Link> links) {
+    /**
+     * Returns the report that takes precedence if link nodes disagree. Responsive nodes are preferred, and then the
+     * report with the lowest position in the failover order.
+     */
+    static SiteLink authoritativeReport(Collection<Site.Link> links) {
         return Collections.min(
                         links,
                         Comparator.comparing((Site.Link it) -> !it.isReplying())
@@ -79,9 +87,9 @@ final class SiteLinks {
     }
 
     /**
-     * Returns whether a live link node would register the imports that a departed one had from a
-     * site, if they were still wanted. Either its link to that site works, or it serves another
-     * site of the departed node and has been configured without this one.
+     * Returns whether a live link node has replaced a departed one for the given site, so that instances which it does
+     * not import are obsolete. This is the case if it has a working link to that site, or if it is configured without
+     * that site but with another site of the departed node.
      */
     boolean isTakenOver(NodeId departed, String site) {
         List<String> served = gone.getOrDefault(departed, List.of()).stream()

@@ -24,37 +24,40 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when an instance has gone.
+ * Tracks unconfirmed instances, and decides when to remove them from the catalog.
  *
- * <p>An instance that has left or was deregistered is gone at once. One that merely loses the
- * member that registered it may still run, because the fault could concern only discovery. It
- * enters this table, whether its member has died, its registrar has left or its link node has
- * stopped. It leaves the table when it is registered again, or when one of these shows that it has
- * ended:
+ * <p>An instance that shuts down or is deregistered is removed immediately. An instance becomes <em>unconfirmed</em> if
+ * only the node that registered it disappears: its own node dies, or its registrar or link node stops. It may still be
+ * running, because the failure may affect only discovery. It stays unconfirmed until it is registered again, or is
+ * removed for one of these reasons:
  *
  * <ul>
  *   <li>Its port is closed, see {@link PortCheckResults}.
  *   <li>A live member has registered another instance at its address.
- *   <li>It has shown no sign of life for {@link #EXPIRY}: its checks have failed or could not be
- *       made, and no call to it has succeeded.
- *   <li>It is an import that a working link still lacks after {@link #TAKEOVER}.
+ *   <li>Neither a port check nor a call has succeeded for {@link #EXPIRY}.
+ *   <li>It was imported from another site, and the link node that has taken over has not imported it within
+ *       {@link #LINK_TAKEOVER_TIMEOUT}.
  * </ul>
  *
  * <p>Not thread-safe.
  */
 public final class UnconfirmedInstances {
     /**
-     * How long an instance stays without a sign of life. The time runs only while this node has
-     * peers, so that a node that is cut off keeps everything.
+     * How long an unconfirmed instance is kept without a successful port check or call. Only time during which this
+     * node has peers counts, so that nothing expires on an isolated node.
      */
     public static final Duration EXPIRY = Duration.ofMinutes(10);
 
-    /** How long another link node has to take over an import. It runs like {@link #EXPIRY}. */
-    public static final Duration TAKEOVER = Duration.ofMinutes(3);
+    /**
+     * How long another link node has to import an instance again after the original link node has gone. Only time
+     * during which this node has peers counts.
+     */
+    public static final Duration LINK_TAKEOVER_TIMEOUT = Duration.ofMinutes(3);
 
     /**
-     * The maximum size of the table. While it is full, further instances are gone at once. External
-     * instances may fill only half of it, because one member can leave many behind.
+     * The maximum number of unconfirmed instances. Further ones are removed from the catalog immediately. External
+     * instances are accepted only while the table is less than half full, because a single member can register
+     * thousands of them.
      */
     static final int MAX_ROWS = 32_768;
 
@@ -75,7 +78,7 @@ public final class UnconfirmedInstances {
     /** The addresses that other instances have taken during the current update. */
     private List<Target> taken = new ArrayList<>();
 
-    /** A clock that stands still while this node has no peers. */
+    /** The total time during which this node has had peers. Expiry is measured on this clock. */
     private long connectedNanos;
 
     /** An instance without a live registration. Its times are those of {@link #connectedNanos}. */
@@ -115,7 +118,7 @@ public final class UnconfirmedInstances {
         return rowsOf(byMember, member).stream().map(it -> it.last.service()).toList();
     }
 
-    /** Returns whether a link node has left an import of this site behind. */
+    /** Returns whether any unconfirmed instance was imported from the given site by the given link node. */
     boolean hasImports(NodeId node, String site) {
         return rowsOf(byMember, node.address()).stream()
                 .map(it -> it.last)
@@ -123,11 +126,12 @@ public final class UnconfirmedInstances {
     }
 
     /**
-     * Adds the instances of a service that have lost their member, and drops those that have one.
+     * Marks the instances of a service as unconfirmed if the member that registered them has gone, and stops tracking
+     * those that are no longer unconfirmed.
      */
     void update(String service, List<Registration> before, RegistrationIndex.Listing now) {
         if (!now.copies().isEmpty()) {
-            noteArrivals(Stream.concat(before.stream(), of(service).stream()), now.listed());
+            recordAddressesOfNewInstances(Stream.concat(before.stream(), of(service).stream()), now.listed());
         }
         removeIf(rowsOf(byService, service), it -> !isUnconfirmed(it.last, now));
         for (Registration it : ListChange.between(before, now.listed()).before()) {
@@ -138,24 +142,29 @@ public final class UnconfirmedInstances {
     }
 
     /**
-     * An external instance takes over an address only if it is new, because many of them may share
-     * the address of a proxy. That is always so for imports through an ingress.
+     * Records the addresses of newly registered instances, which replace any unconfirmed instances at those addresses.
+     * Instances that were already known are skipped, because several external instances may share the address of a
+     * proxy. Imported instances are skipped too, because they may share the address of an ingress.
      */
-    private void noteArrivals(Stream<Registration> known, List<Registration> listed) {
+    private void recordAddressesOfNewInstances(Stream<Registration> known, List<Registration> listed) {
         Set<Instance.Key> keys = known.map(it -> it.instance.key()).collect(Collectors.toSet());
         listed.stream()
                 .filter(it -> it.instance.site().isEmpty() && !keys.contains(it.instance.key()))
                 .forEach(it -> taken.add(it.target));
     }
 
-    /** Returns whether a registration has ended without a word about the instance itself. */
+    /**
+     * Returns whether an instance may still run although its registration has disappeared, so that it is kept as
+     * unconfirmed. For example, its own node was declared dead, or the agent or link node that registered it has gone.
+     */
     private boolean isUnconfirmed(Registration last, RegistrationIndex.Listing now) {
         Member member = registrations.memberAt(last.node.address());
         if (last.external == null) {
-            // The instance shares its process with the node. If that has left, or another one has
-            // its address, the instance has ended.
+            // The instance runs in the same process as its node. If the node has left, or a live node is at its
+            // address, there is no doubt about whether the instance still runs.
             boolean isKnown = member != null && (member.isVisible() || member.status() == MemberStatus.LEFT);
-            // One that is out of service gets no calls, but it still rules out a fallback.
+            // An OUT_OF_SERVICE instance gets no calls, but is kept because it prevents the use of the fallback
+            // address, which could route calls to it.
             InstanceStatus status = last.instance.status();
             return !isKnown
                     && (status == InstanceStatus.UP || status == InstanceStatus.OUT_OF_SERVICE)
@@ -163,14 +172,17 @@ public final class UnconfirmedInstances {
         }
         boolean hasRegistrar =
                 member != null && member.isVisible() && member.id().equals(last.node);
-        // A registrar that gives up an instance which it cannot reach may have the faulty network
-        // itself.
+        // Keep an instance that its registrar has released as unreachable, because the registrar's own network may be
+        // at fault.
         boolean wasUnreachable = last.is(ExternalState.UNREACHABLE) && last.instance.canBeProbed();
         return (!hasRegistrar || wasUnreachable) && !now.copies().containsKey(last.instance.key());
     }
 
-    /** Ends the instances whose address a replying member uses, and returns their services. */
-    Set<String> endReplaced(Collection<@Nullable Member> changed) {
+    /**
+     * Removes the unconfirmed instances whose address is now used by a responsive member or a newly registered
+     * instance, and returns the affected services.
+     */
+    Set<String> removeReplaced(Collection<@Nullable Member> changed) {
         Set<String> services = new HashSet<>();
         if (!isEmpty()) {
             changed.forEach(it -> taken.addAll(RegistrationIndex.addressesOf(it)));
@@ -182,20 +194,21 @@ public final class UnconfirmedInstances {
         return services;
     }
 
-    /** Ends the instances of a service whose port is closed. */
-    void endClosed(String service, Predicate<Registration> isClosed) {
+    /** Removes a service's unconfirmed instances whose ports are closed. */
+    void removeIfPortClosed(String service, Predicate<Registration> isClosed) {
         removeIf(rowsOf(byService, service), it -> isClosed.test(it.last));
     }
 
-    /** Lets time pass during which this node has had peers. */
+    /** Advances the expiry clock by a period during which this node has had peers. */
     void addConnectedTime(long nanos) {
         connectedNanos += nanos;
     }
 
     /**
-     * Ends all instances that have expired or whose port is closed, and returns their services.
+     * Removes all unconfirmed instances that have expired or whose port is closed, and returns the affected services.
      *
-     * @param isAlive whether an instance has shown a sign of life since the last call
+     * @param isAlive tests whether an instance has shown a sign of life since the previous sweep, which resets its
+     *     expiry time
      */
     Set<String> sweep(Predicate<Registration> isClosed, Predicate<Registration> isAlive) {
         List<Row> ended = new ArrayList<>();
@@ -215,7 +228,7 @@ public final class UnconfirmedInstances {
     private boolean hasExpired(Row row) {
         Optional<String> site = row.last.instance.site();
         return connectedNanos - row.aliveNanos >= EXPIRY.toNanos()
-                || connectedNanos - row.addedNanos >= TAKEOVER.toNanos()
+                || connectedNanos - row.addedNanos >= LINK_TAKEOVER_TIMEOUT.toNanos()
                         && site.isPresent()
                         && links.isTakenOver(row.last.node, site.get());
     }

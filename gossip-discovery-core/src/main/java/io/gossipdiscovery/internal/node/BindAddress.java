@@ -40,8 +40,8 @@ final class BindAddress {
     private boolean isGuess;
 
     /**
-     * Whether a route to another node has decided between IPv4 and IPv6. A peer that has both would
-     * otherwise move this node back and forth.
+     * Whether the choice between IPv4 and IPv6 is final, which it is once a route to another node has been found.
+     * Otherwise, a dual-stack peer could make the advertised address alternate between the two.
      */
     private boolean isFamilyFixed;
 
@@ -121,7 +121,7 @@ final class BindAddress {
             return false;
         }
         log.info(
-                "The route to other nodes uses {}, so this node and its instances move there from {}",
+                "Changed the advertised address of this node and its instances to {} (was {}), because the route to other nodes uses that address",
                 sources.get(0).host(),
                 advertised.host());
         advertised = sources.get(0);

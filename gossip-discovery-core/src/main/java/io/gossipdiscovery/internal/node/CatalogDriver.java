@@ -37,7 +37,9 @@ public final class CatalogDriver implements MemberListener {
         /** Starts a check, and later passes its result to one of the {@code checked} methods. */
         void start(PortCheckScheduler.Check check);
 
-        /** Asks for a {@link #requestRun} after this time, instead of an earlier such request. */
+        /**
+         * Schedules a call to {@link #requestRun} after the given delay, replacing any call that was scheduled before.
+         */
         void wakeUpIn(long nanos);
 
         /** Called after the members or the catalog have changed. */
@@ -49,22 +51,28 @@ public final class CatalogDriver implements MemberListener {
     private final PublishedMembers members = new PublishedMembers();
     private volatile CatalogSnapshot catalog = keeper.catalog();
 
-    /** The members that have changed since the last {@link #run}. A forgotten one is null. */
+    /** The members that have changed since the last {@link #run}. A null value stands for a removed member. */
     private Map<Address, @Nullable Member> pending = new LinkedHashMap<>();
 
     /** Whether all members must be read again, because the protocol has started anew. */
-    private boolean needsAll = true;
+    private boolean needsFullReload = true;
 
     private boolean isRejoining;
 
-    /** This node as its published members have it, or null before the first {@link #run}. */
+    /** This node's own entry in the published member list, or null before the first {@link #run}. */
     private @Nullable Member self;
 
-    /** The instances that replace the registered ones of this node, or null if none do. */
+    /**
+     * The instances that the application has registered, or null until they are first set. The catalog lists them in
+     * place of those that the protocol has announced for this node, which may lag behind.
+     */
     private @Nullable List<Instance> registered;
 
-    /** Whether the catalog has news besides {@link #pending}. */
-    private boolean hasNews;
+    /**
+     * Whether the next {@link #run} has work to do even if no member has changed, such as applying the result of a port
+     * check.
+     */
+    private boolean isRunRequested;
 
     public CatalogDriver(Host host) {
         this.host = host;
@@ -93,27 +101,27 @@ public final class CatalogDriver implements MemberListener {
 
     /** Makes the next {@link #run} look for checks that are due, even if nothing has changed. */
     public void requestRun() {
-        hasNews = true;
+        isRunRequested = true;
     }
 
     /** Applies what has happened since the last call, and starts the checks that are due. */
     public void run(long nowNanos) {
         keeper.lookups().advance(nowNanos);
-        boolean hasNewMembers = (needsAll || !pending.isEmpty()) && !isRejoining;
-        if (!hasNewMembers && !hasNews) {
+        boolean hasMemberChanges = (needsFullReload || !pending.isEmpty()) && !isRejoining;
+        if (!hasMemberChanges && !isRunRequested) {
             return;
         }
-        hasNews = false;
-        if (hasNewMembers) {
+        isRunRequested = false;
+        if (hasMemberChanges) {
             applyMembers(nowNanos);
         }
         keeper.advance(nowNanos).forEach(host::start);
         keeper.waitNanos().ifPresent(host::wakeUpIn);
-        publish(hasNewMembers);
+        publish(hasMemberChanges);
     }
 
     private void applyMembers(long nowNanos) {
-        if (needsAll) {
+        if (needsFullReload) {
             List<Member> all = new ArrayList<>(host.protocolMembers());
             self = all.get(0);
             all.set(0, withRegistered(self));
@@ -127,20 +135,23 @@ public final class CatalogDriver implements MemberListener {
         }
     }
 
-    /** Publishes the catalog before the members, so that it has the instances of each of them. */
-    private void publish(boolean hasNewMembers) {
+    /**
+     * Publishes the catalog and then the member list. This order ensures that a reader who sees a member also finds its
+     * instances in the catalog.
+     */
+    private void publish(boolean hasMemberChanges) {
         CatalogSnapshot before = catalog;
         catalog = keeper.catalog();
-        if (hasNewMembers) {
-            if (needsAll) {
+        if (hasMemberChanges) {
+            if (needsFullReload) {
                 members.replaceAll(host.protocolMembers());
             } else {
                 members.apply(pending);
             }
-            needsAll = false;
-            pending = new LinkedHashMap<>(); // clearing would keep the large table of a join
+            needsFullReload = false;
+            pending = new LinkedHashMap<>(); // clear() would not shrink the map
         }
-        if (hasNewMembers || catalog != before) {
+        if (hasMemberChanges || catalog != before) {
             host.published(before, catalog);
         }
     }
@@ -153,7 +164,7 @@ public final class CatalogDriver implements MemberListener {
         registered = instances;
         if (self != null) {
             keeper.apply(Map.of(self.id().address(), withRegistered(self)), nowNanos);
-            hasNews = true;
+            isRunRequested = true;
             run(nowNanos);
         }
     }
@@ -166,27 +177,27 @@ public final class CatalogDriver implements MemberListener {
 
     public void checked(PortCheckScheduler.InstanceCheck check, TcpProbe.Result result, long nowNanos) {
         if (keeper.checked(check, result, nowNanos)) {
-            hasNews = true;
+            isRunRequested = true;
         }
     }
 
     public void checked(PortCheckScheduler.BalancerCheck check, boolean hasPassed) {
         keeper.checks().end(check, hasPassed);
-        hasNews = true;
+        isRunRequested = true;
     }
 
     @Override
     public void memberChanged(@Nullable Member before, @Nullable Member after) {
-        if (!needsAll) {
+        if (!needsFullReload) {
             pending.put(Objects.requireNonNullElse(after, before).id().address(), after);
         }
     }
 
     @Override
     public void generationChanged(NodeId before, NodeId after) {
-        needsAll = true;
+        needsFullReload = true;
         keeper.checks().abandonRunning();
-        hasNews = true;
+        isRunRequested = true;
     }
 
     /**
@@ -196,6 +207,6 @@ public final class CatalogDriver implements MemberListener {
     @Override
     public void rejoinChanged(boolean isRejoining) {
         this.isRejoining = isRejoining;
-        needsAll = true;
+        needsFullReload = true;
     }
 }

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects what the {@link Diagnoser} needs. It asks the members for their calls on demand, and
- * reports those of this node. Thread-safe.
+ * Collects the input of the {@link Diagnoser}. It queries the members for their call statistics on demand, and answers
+ * such queries for this node. Thread-safe.
  */
 final class DiagnosisSource {
 
@@ -36,7 +36,8 @@ final class DiagnosisSource {
     static final String QUERY = "gossip-discovery.calls";
 
     /**
-     * How many different checks of releases may run at a time. Further ones wait for their turn.
+     * The maximum number of different canary checks that may run concurrently. A further check does not start until it
+     * is polled while a slot is free.
      */
     private static final int MAX_CANARIES = 16;
 
@@ -58,20 +59,26 @@ final class DiagnosisSource {
                 : null;
     }
 
-    /** Waits for the members if there is no recent survey. */
+    /**
+     * Returns a diagnosis of the cluster. Unless recent call statistics are cached, this method queries the members and
+     * waits for their responses.
+     */
     Diagnosis await() {
         long now = System.nanoTime();
         return diagnose(surveyed.get(now).await(now));
     }
 
-    /** Returns empty instead of waiting, so the event loop may call it. */
+    /**
+     * Returns a diagnosis of the cluster, or empty while the members' responses are pending. Does not block, so the
+     * event loop may call it.
+     */
     Optional<Diagnosis> poll() {
         long now = System.nanoTime();
         SharedResult.Fetch<Diagnosis> fetch = surveyed.get(now);
         return fetch.isPending(now) ? Optional.empty() : Optional.of(diagnose(fetch.now()));
     }
 
-    /** Like {@link #poll()}, for the check of a release. */
+    /** Returns the result of a canary check, or empty while it is pending. Does not block. */
     synchronized Optional<CanaryCheck.Result> poll(CanaryCheck check) {
         long now = System.nanoTime();
         canaries.values().removeIf(it -> it.isUnused(now));
@@ -90,7 +97,10 @@ final class DiagnosisSource {
         return survey(check::includes).thenApply(it -> it.evaluate(check, deaths()));
     }
 
-    /** Returns the crashes, and the deaths for which silence is the only evidence. */
+    /**
+     * Returns the instances that have crashed, including those whose node was declared dead only because it stopped
+     * responding.
+     */
     private List<TerminatedInstance> deaths() {
         Observations seen = node.history().observations();
         return Stream.concat(seen.crashes().stream(), seen.terminated().stream())
@@ -139,7 +149,7 @@ final class DiagnosisSource {
                     .decodeResponse(bytes)
                     .ifPresentOrElse(it -> survey.add(member, it), () -> survey.add(member, Gap.INVALID));
         } else {
-            // An earlier release responds that it has no handler for the query.
+            // A member that responded without a payload runs an older version, which has no handler for this query.
             survey.add(member, responses.missing().contains(member.id()) ? Gap.SILENT : Gap.TOO_OLD);
         }
     }

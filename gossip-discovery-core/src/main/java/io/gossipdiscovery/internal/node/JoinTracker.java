@@ -18,7 +18,10 @@ public final class JoinTracker {
     private final Supplier<List<SeedLookup>> seeds;
     private final boolean hasConfiguredSeeds;
 
-    /** What the protocol has reported. It is never {@code ALONE}, which depends on the seeds. */
+    /**
+     * The join state according to the protocol. It is never {@code ALONE}, because {@link #status} derives that state
+     * from the seeds.
+     */
     private volatile State progress = State.JOINING;
 
     /**
@@ -34,11 +37,11 @@ public final class JoinTracker {
     }
 
     /**
-     * Records the progress of the protocol. Call this after publishing the members, so that the
-     * catalog is complete by the time that the application sees the join end.
+     * Records the progress of the protocol. Call this after publishing the members, so that the catalog is complete
+     * when the application sees that the node has joined.
      *
-     * @param expectsMembers whether the protocol has just started and expects further members. It
-     *     does so again after an internal restart, during which the old catalog stays valid
+     * @param expectsMembers whether the protocol has just started and expects further members. This is also true after
+     *     an internal restart, which does not return the state to {@code JOINING}, because the old catalog stays valid
      * @return whether this node has joined
      */
     public boolean update(boolean expectsMembers, boolean hasViewOfPeer) {
@@ -65,7 +68,10 @@ public final class JoinTracker {
         return new JoinStatus(isAlone ? State.ALONE : state, lacksSeed);
     }
 
-    /** If none of the configured seeds has an address, one of them may still appear. */
+    /**
+     * Returns whether this node has no seeds other than itself. Returns false if seeds are configured but none has
+     * resolved to an address, because one may still resolve later.
+     */
     private boolean hasNoOtherSeed(List<SeedLookup> lookups, Address self) {
         List<Address> found =
                 lookups.stream().flatMap(it -> it.addresses().stream()).toList();

@@ -66,7 +66,10 @@ public final class LocalServices {
     /** Used only on the event loop. */
     private final RecordEncoder encoder;
 
-    /** Checks the limits on the thread that registers. Guarded by the lock of this object. */
+    /**
+     * A second encoder, used only to validate the size limits on the registering thread. Guarded by the lock of this
+     * object.
+     */
     private final RecordEncoder checker;
 
     /**
@@ -173,8 +176,9 @@ public final class LocalServices {
     }
 
     /**
-     * Waits for the event loop, so that the caller sees its own registration at once. If the last
-     * wait has timed out and the event loop is still stuck, it does not wait again.
+     * Updates this node's instances in the local catalog and waits for the event loop to apply the change, so that a
+     * registration is visible on return. Does not wait if an earlier wait has timed out and the event loop is still
+     * stuck.
      */
     private void showInCatalog() {
         boolean isStuck = !lastShown.isDone();
@@ -244,7 +248,7 @@ public final class LocalServices {
         supervisor.command((swim, now) -> view.driver().setRegistered(instances(), now));
     }
 
-    /** Releases a registration that waits for an event loop which has failed. */
+    /** Unblocks a thread that is waiting in {@link #showInCatalog} for an event loop that has failed. */
     void stopWaiting() {
         lastShown.complete(null);
     }
@@ -265,7 +269,7 @@ public final class LocalServices {
         private final LocalExternalInstances registered = new LocalExternalInstances(RecordCodec::size);
 
         /**
-         * The result of the latest complete change, which the event loop reads without the lock.
+         * An immutable snapshot of the external instances and tombstones, which the event loop reads without locking.
          */
         private volatile Collection<ExternalInstance> latest = List.of();
 

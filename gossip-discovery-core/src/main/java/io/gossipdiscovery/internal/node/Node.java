@@ -116,7 +116,10 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
      */
     private volatile Future<?> addressCheck = CompletableFuture.completedFuture(null);
 
-    /** The newest runtime, which starts before the supervisor knows it. */
+    /**
+     * The most recently created runtime. During a restart, it is already running while {@link Supervisor#runtime} still
+     * returns the failed one.
+     */
     private volatile ProtocolRuntime newest;
 
     private Node(
@@ -137,7 +140,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         keyWarnings = new KeyWarnings(log);
         view = new NodeView(self, threads, network, this::newest);
         history = new History(self, CLOCK, eventLoop.counters()::bytes, new ClusterEventLogger(log));
-        view.recordWith(history::catalogChanged);
+        view.setCatalogListener(history::catalogChanged);
         warnings = new WarningLogger(view, !seeds.answers().isEmpty());
         problems = new ProblemMonitor(view.driver(), history, view::notifyWatchers);
         diagnosis = new DiagnosisSource(this);
@@ -287,7 +290,10 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         return messaging;
     }
 
-    /** Returns further values that members compare, such as the version of Spring Boot. */
+    /**
+     * Returns the additional settings, such as the Spring Boot version, that this node reports when settings are
+     * compared across the cluster.
+     */
     Map<String, String> addedSettings() {
         return addedSettings;
     }

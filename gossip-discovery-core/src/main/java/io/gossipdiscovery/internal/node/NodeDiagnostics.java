@@ -35,8 +35,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Implements the public {@link Diagnostics}, and adds what the cluster page, the metrics and the
- * bridge need to know about a node. Thread-safe. Only the methods that ask the members block.
+ * Implements the public {@link Diagnostics}, and adds what the cluster page, the metrics and the bridge need to know
+ * about a node. Thread-safe. A method blocks only if it has to query other members.
  */
 public final class NodeDiagnostics implements Diagnostics {
     private final Node node;
@@ -71,13 +71,13 @@ public final class NodeDiagnostics implements Diagnostics {
         };
     }
 
-    /** Sets the listener that gets each present and future load balancer at least once. */
+    /** Sets a listener that is called at least once for each load balancer, including those that were added earlier. */
     public void setBalancerListener(Consumer<NamedBalancer> listener) {
         onBalancer = listener;
         NamedBalancer.among(node.view().driver().callers()).forEach(listener);
     }
 
-    /** Returns where the application counts the requests that it serves. */
+    /** Returns the statistics in which the application records its incoming requests. */
     public ServedRequests servedRequests() {
         return node.diagnosis().local.served();
     }
@@ -93,9 +93,9 @@ public final class NodeDiagnostics implements Diagnostics {
     }
 
     /**
-     * Returns what is wrong in the cluster, and who calls which service. The node asks the members
-     * about their calls, and all readers share that result for a few seconds. Without a recent one,
-     * this method waits for at most {@link SharedResult#TIME_LIMIT}.
+     * Returns the problems of the cluster and its call graph. The node queries the members for their call statistics,
+     * and caches the result for a few seconds. If no result is cached, this method blocks for at most
+     * {@link SharedResult#TIME_LIMIT}.
      */
     public Diagnosis diagnose() {
         return node.diagnosis().await();
@@ -107,8 +107,8 @@ public final class NodeDiagnostics implements Diagnostics {
     }
 
     /**
-     * Returns how the versions and settings of the live members differ, or empty if this node
-     * cannot ask them. It shares its result and waits as {@link #diagnose} does.
+     * Returns how the versions and settings of the live members differ, or empty if this node cannot query them. Like
+     * {@link #diagnose}, this method caches its result and may block.
      */
     public Optional<SettingsComparison> compareSettings() {
         long now = System.nanoTime();
@@ -152,7 +152,10 @@ public final class NodeDiagnostics implements Diagnostics {
         return node.history().explain(address);
     }
 
-    /** Returns only the status of an {@link Explanation}, which takes no look at other members. */
+    /**
+     * Returns the status of the member at an address. This is cheaper than {@link #explain}, which also examines other
+     * members.
+     */
     public Explanation.Status status(Address address) {
         return node.history().status(address);
     }

@@ -11,20 +11,20 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads of a node besides its event loop. All are daemons and end if they have no work. After
- * {@link #close}, they ignore tasks. While no thread can be started, their tasks wait, see {@link
- * DaemonThreads}.
+ * The executors of a node, apart from its event loop. Their threads are daemons and terminate when idle. Tasks
+ * submitted after {@link #close} are ignored, except by {@link #futures}. If the JVM cannot start a thread, tasks are
+ * queued until it can, see {@link DaemonThreads}.
  *
- * <p>Only tasks that never block share a thread, the one of {@link #background}. Anything else that
- * may block, and all code of the application, gets a thread that nothing else is waiting for. Port
- * checks are the exception, because their number grows with the size of an outage.
+ * <p>Non-blocking tasks share the {@link #background} thread. Tasks that may block, including all application code, run
+ * on separate threads so that they cannot delay unrelated work. Port checks share a fixed-size pool, because their
+ * number grows with the size of an outage.
  */
 final class NodeExecutors {
 
     /** Maximum time that {@link #close} waits for a running task of each executor. */
     private static final long CLOSE_MILLIS = 1_000;
 
-    /** If all of these threads are busy, further steps of port checks that may block wait. */
+    /** The number of threads for the blocking steps of port checks. Further steps are queued. */
     private static final int BLOCKING_CHECK_THREADS = 2;
 
     private final int port;
@@ -62,9 +62,8 @@ final class NodeExecutors {
     }
 
     /**
-     * Returns the thread pool that runs watchers and the handlers of {@code ask} requests. It
-     * starts another thread if all are busy. Each watcher or handler uses at most one thread at a
-     * time.
+     * Returns the thread pool that runs watchers and query handlers. It starts another thread if all are busy. Each
+     * watcher or handler uses at most one thread at a time.
      */
     Executor callbacks() {
         return callbacks;
@@ -129,7 +128,7 @@ final class NodeExecutors {
         checkResults.shutdownNow();
         // Do not interrupt these threads, because application code may be running on them.
         futures.shutdown();
-        DaemonThreads.startWaiting(); // completes the futures that got no thread
+        DaemonThreads.startWaiting(); // retry thread starts, so that pending futures complete
         List<ExecutorService> ending = List.of(background, events, callbacks);
         ending.forEach(ExecutorService::shutdown);
         if (isCurrent()) {

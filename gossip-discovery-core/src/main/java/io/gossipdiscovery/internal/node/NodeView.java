@@ -62,7 +62,7 @@ public final class NodeView implements SwimListener, CatalogDriver.Host {
      * Sets the listener that is called with the old and the new catalog on each update. The
      * listener must not block.
      */
-    void recordWith(BiConsumer<CatalogSnapshot, CatalogSnapshot> recorder) {
+    void setCatalogListener(BiConsumer<CatalogSnapshot, CatalogSnapshot> recorder) {
         this.recorder = recorder;
     }
 
@@ -123,8 +123,8 @@ public final class NodeView implements SwimListener, CatalogDriver.Host {
     }
 
     /**
-     * Makes the event loop start the checks that are due. Each command ends with a {@link
-     * #publish}.
+     * Makes the event loop start the port checks that are due. They are started by {@link #publish}, which runs at the
+     * end of each event loop iteration.
      */
     void startChecksSoon() {
         runtime.get().command((swim, now) -> driver.requestRun());
@@ -154,7 +154,11 @@ public final class NodeView implements SwimListener, CatalogDriver.Host {
                 });
     }
 
-    /** Leaves the event loop, because the load balancer has locks and runs application code. */
+    /**
+     * Passes the result of a port check to the load balancer that requested it, and then reports to the driver whether
+     * the check has passed. The load balancer is called outside the event loop, because it takes locks and runs
+     * application code.
+     */
     private void complete(
             PortCheckScheduler.BalancerCheck check, @Nullable Throwable failure, ProtocolRuntime current) {
         boolean needsHandshake = failure == null && check.request().needsHandshake();
@@ -177,7 +181,7 @@ public final class NodeView implements SwimListener, CatalogDriver.Host {
         notifyWatchers();
     }
 
-    /** Makes each watcher look whether what it watches has changed. */
+    /** Asynchronously notifies each watcher whose snapshot has changed. */
     void notifyWatchers() {
         if (watchers.isWatched() && isNotifying.compareAndSet(false, true)) {
             threads.background().execute(() -> {

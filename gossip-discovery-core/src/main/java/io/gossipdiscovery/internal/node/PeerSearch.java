@@ -90,7 +90,8 @@ final class PeerSearch {
     /** Records the result of a TCP connection attempt, so {@link #explain} can report it. */
     void connectionAttemptEnded(Address address, boolean isAccepted) {
         if (view.peers() == 0 && failures.size() < MAX_FAILURES) {
-            // The reply needs a new connection, so the fault may lie on either side.
+            // The other node replies over a connection of its own, so a missing reply can also mean that it cannot
+            // reach this node.
             String unanswered = "connected, but no reply: it cannot reach this node at %s, or is not in this cluster"
                     .formatted(view.self().address());
             failures.put(address, isAccepted ? unanswered : "connection refused");
@@ -117,11 +118,12 @@ final class PeerSearch {
             }
             Set<Address> missing = Set.copyOf(answer.missing(it ->
                     view.member(it).filter(member -> member.status().isLive()).isPresent()));
-            Set<String> told = new HashSet<>();
+            Set<String> reportedReasons = new HashSet<>();
             for (Address address : answer.addresses()) {
                 boolean hasProblem = missing.contains(address) || keyWarnings.about(address, System.nanoTime()) != null;
-                // Most default ports of a host are unused, so each reason is told once.
-                if (hasProblem && (!answer.isAnyPort() || told.add(address.host() + reason(address)))) {
+                // A seed without a port expands to all default ports, most of which are unused. Report each reason only
+                // once per host.
+                if (hasProblem && (!answer.isAnyPort() || reportedReasons.add(address.host() + reason(address)))) {
                     lines.add(address + " (" + reason(address) + ")");
                 }
             }
@@ -172,7 +174,10 @@ final class PeerSearch {
         }
     }
 
-    /** Seeds usually name the first port, so nobody finds a node that had to take a later one. */
+    /**
+     * Returns a hint for the log if this node could not bind the first port of its range, or otherwise an empty string.
+     * Seeds usually name the first port, so other nodes may not find this one.
+     */
     private String portConflict(int port) {
         int first = config.bind().firstPort();
         return first == 0 || first == port

@@ -27,7 +27,7 @@ final class ProblemMonitor {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ProblemTracker tracker;
-    private final CatalogDriver view;
+    private final CatalogDriver driver;
     private final History history;
     private final Runnable onChange;
     private volatile List<Problem> problems = List.of();
@@ -39,25 +39,28 @@ final class ProblemMonitor {
      */
     private final Map<String, Boolean> warned = new HashMap<>();
 
-    ProblemMonitor(CatalogDriver view, History history, Runnable onChange) {
+    ProblemMonitor(CatalogDriver driver, History history, Runnable onChange) {
         this.onChange = onChange;
         this.history = history;
-        this.view = view;
-        tracker = new ProblemTracker(view.callers(), OwnCalls::problemsOf);
+        this.driver = driver;
+        tracker = new ProblemTracker(driver.callers(), OwnCalls::problemsOf);
     }
 
     List<Problem> problems() {
         return problems;
     }
 
-    /** Runs whenever the event loop is awake anyway, which is at least once for each probe. */
+    /**
+     * Updates and logs the problems, at most once per second. It needs no timer, because it is called after each event
+     * loop iteration, and thus at least once per probe interval.
+     */
     void update(long nowNanos) {
         if (second == nowNanos / INTERVAL_NANOS) {
             return;
         }
         second = nowNanos / INTERVAL_NANOS;
         List<Problem> before = problems;
-        problems = tracker.update(view.catalog(), view.membersWithProblems(), nowNanos);
+        problems = tracker.update(driver.catalog(), driver.membersWithProblems(), nowNanos);
         if (!problems.equals(before)) {
             onChange.run();
             Set<String> current = problems.stream().map(ProblemMonitor::key).collect(Collectors.toSet());
@@ -80,7 +83,8 @@ final class ProblemMonitor {
     }
 
     /**
-     * Returns whether a problem concerns this node, its calls, or a failover that they may need.
+     * Returns whether this node logs a problem. It does so if the problem concerns the node itself, its outgoing calls,
+     * or a site to which calls may fail over.
      */
     static boolean isLogged(Problem problem, Address self) {
         return problem.affectsCalls()
@@ -90,7 +94,7 @@ final class ProblemMonitor {
     }
 
     private Address self() {
-        return view.members().get(0).id().address();
+        return driver.members().get(0).id().address();
     }
 
     /** Two problems that differ only in their wording have the same key. */

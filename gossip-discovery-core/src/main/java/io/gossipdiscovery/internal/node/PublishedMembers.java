@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members that the application sees, this node first. A change touches only its own member, and
- * the list is built when somebody reads it. Thread-safe.
+ * The members that the application sees, with this node first. Changes are applied incrementally, and the list is built
+ * lazily. Thread-safe.
  */
 final class PublishedMembers {
     private final Map<Address, Member> byAddress = new LinkedHashMap<>();

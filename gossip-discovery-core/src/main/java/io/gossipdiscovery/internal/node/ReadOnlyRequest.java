@@ -127,7 +127,7 @@ public sealed interface ReadOnlyRequest<R> {
     }
 
     /**
-     * Asks what the node remembers about a member. The response is empty if it knows none there.
+     * Asks for the status and history of a member. The response is empty if the node knows no member at that address.
      */
     record Details(Address member) implements ReadOnlyRequest<Optional<MemberDetails>> {
         @Override
@@ -241,9 +241,9 @@ public sealed interface ReadOnlyRequest<R> {
     }
 
     /**
-     * Asks which services the node's application calls, and how these calls end.
+     * Asks which services the node's application calls, and for the outcomes of these calls.
      *
-     * @param phase an age in seconds at which a bucket must begin
+     * @param phase aligns the time buckets of different nodes: a bucket boundary lies this many seconds in the past
      */
     record Calls(int phase) implements ReadOnlyRequest<CallReport> {
 
@@ -282,8 +282,8 @@ public sealed interface ReadOnlyRequest<R> {
     }
 
     /**
-     * Asks whether a new version does as well as the others. As with {@link Diagnose}, the response
-     * is empty until the members have answered.
+     * Asks for a canary check, which compares one version of a service with its other versions. As with
+     * {@link Diagnose}, the response is empty until the members have answered.
      */
     record Canary(CanaryCheck check) implements ReadOnlyRequest<Optional<CanaryCheck.Result>> {
         @Override

@@ -24,7 +24,7 @@ final class WarningLogger implements SwimListener {
      * How long the health report lists a local service as unreachable after another node reported
      * that it cannot connect to it. Does not affect load balancing.
      */
-    private static final Duration REMEMBERED = Duration.ofMinutes(10);
+    private static final Duration UNREACHABLE_RETENTION = Duration.ofMinutes(10);
 
     private static final Logger log = BackgroundLog.getLogger(Node.class);
 
@@ -53,7 +53,7 @@ final class WarningLogger implements SwimListener {
 
     /** Returns this node's service instances to which other nodes recently could not connect. */
     List<Instance> unreachableInstances() {
-        Instant first = Instant.now().minus(REMEMBERED);
+        Instant first = Instant.now().minus(UNREACHABLE_RETENTION);
         reported.values().removeIf(time -> time.isBefore(first));
         return registered()
                 .filter(instance -> reported.containsKey(instance.key()))
@@ -113,7 +113,7 @@ final class WarningLogger implements SwimListener {
         }
         if (!members.isEmpty()) {
             log.warn(
-                    "This node leaves before {} members have confirmed its last events, among them {}. It tells them that they have missed events. To wait longer, raise shutdown.grace.",
+                    "This node is leaving, but {} members, including {}, have not acknowledged its latest events. They are notified that they have missed events. To wait longer, raise shutdown.grace.",
                     members.size(),
                     members.get(0).address());
         } else {
@@ -138,7 +138,9 @@ final class WarningLogger implements SwimListener {
 
     static void logFailure(Throwable e) {
         if (!(e instanceof OutOfMemoryError)) { // Supervisor logs an OutOfMemoryError itself
-            log.error("Skipped an event because its handler failed. Further failures are only counted", e);
+            log.error(
+                    "A task or listener on the event loop failed and was skipped. Further failures are counted but not logged",
+                    e);
         }
     }
 }

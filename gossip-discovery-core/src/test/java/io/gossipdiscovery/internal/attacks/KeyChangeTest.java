@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.attacks;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
@@ -11,7 +12,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.Setting;
 import io.gossipdiscovery.internal.node.Nodes;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -74,10 +74,10 @@ class KeyChangeTest {
 
         // One node goes on too early, so the late one cannot read its packets.
         changeKeys(List.of(first), NEW, OLD);
-        Await.until(
-                "the late node names the other key",
-                () -> late.diagnostics().explainSeeds().toString().contains("it encrypts with another key"),
-                late.diagnostics()::explainSeeds);
+        await("the late node names the other key")
+                .until(
+                        late.diagnostics()::explainSeeds,
+                        actual -> actual.toString().contains("it encrypts with another key"));
         changeKeys(List.of(late), OLD, NEW);
         nodes.subList(1, NODES).forEach(node -> awaitBehind(node, first));
         long rejected = rejected();
@@ -164,10 +164,10 @@ class KeyChangeTest {
                 .map(key -> EncryptionKey.parse(key, CLUSTER).toString())
                 .toList();
         for (RunningNode node : some) {
-            Await.until(
-                    node + " uses " + ids,
-                    () -> node.diagnostics().encryption().keys().equals(ids),
-                    node.diagnostics()::encryption);
+            await(node + " uses " + ids)
+                    .until(
+                            node.diagnostics()::encryption,
+                            actual -> actual.keys().equals(ids));
         }
         for (RunningNode node : nodes) {
             some.forEach(changed -> node.checkNow(changed.self().address()));
@@ -178,10 +178,10 @@ class KeyChangeTest {
     private static void awaitBehind(RunningNode node, GossipDiscovery... others) {
         List<Address> addresses =
                 Stream.of(others).map(other -> other.self().address()).toList();
-        Await.until(
-                node + " names " + addresses,
-                () -> node.diagnostics().encryption().membersWithoutLastKey().equals(addresses),
-                node.diagnostics()::encryption);
+        await(node + " names " + addresses)
+                .until(
+                        node.diagnostics()::encryption,
+                        actual -> actual.membersWithoutLastKey().equals(addresses));
     }
 
     /** Returns how many packets could not be read because of their key. */
@@ -197,7 +197,7 @@ class KeyChangeTest {
         Instance news = nodes.get(1).registered().get(0);
         int version = Integer.parseInt(news.version());
         for (RunningNode node : nodes) {
-            Await.until("news arrive at " + node, () -> version(node, news) > version);
+            await("news arrive at " + node).until(() -> version(node, news) > version);
         }
         assertThat(changes.ofMembership()).isEmpty();
     }

@@ -1,11 +1,11 @@
 package io.gossipdiscovery.internal.attacks;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.attacks.TappedNetwork.Sent;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.Frame;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
@@ -24,7 +24,7 @@ class LifelinePlacesTest {
     @BeforeEach
     void awaitLifelines() {
         for (GossipDiscovery node : cluster.nodes()) {
-            Await.until("a lifeline is open", () -> count(node, "lifelines.opened") > 0);
+            await("a lifeline is open").until(() -> count(node, "lifelines.opened") > 0);
         }
     }
 

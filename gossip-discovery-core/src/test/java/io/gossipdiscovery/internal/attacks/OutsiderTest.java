@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.attacks;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,7 +14,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 import io.gossipdiscovery.model.Address;
@@ -153,7 +153,7 @@ class OutsiderTest {
         for (int i = 0; i < ROUNDS; i++) {
             attack.deed().accept(outsider);
         }
-        Await.until("all are rejected", () -> rejected() == rejected + outsider.sent());
+        await("all are rejected").until(() -> rejected() == rejected + outsider.sent());
         encrypted.awaitProbes();
         assertThat(encrypted.changes.all()).isEmpty();
         assertThat(encrypted.catalogs()).isEqualTo(catalogs);
@@ -165,13 +165,10 @@ class OutsiderTest {
     void withoutAKeyItWorks(Attack attack) {
         try (TappedCluster plain = cluster(PLAIN)) {
             Outsider outsider = new Outsider(plain);
-            Await.until(
-                    attack.name(),
-                    () -> {
-                        attack.deed().accept(outsider);
-                        return attack.isSuccessful().test(plain);
-                    },
-                    plain.changes::all);
+            await(attack.name()).until(() -> {
+                attack.deed().accept(outsider);
+                return attack.isSuccessful().test(plain);
+            });
         }
     }
 
@@ -211,12 +208,12 @@ class OutsiderTest {
             Outsider outsider = new Outsider(encrypted);
             long rejected = rejected();
             outsider.send(TransportKind.TCP, address, encrypted.node(1), ping);
-            Await.until("all are rejected", () -> rejected() == rejected + outsider.sent());
+            await("all are rejected").until(() -> rejected() == rejected + outsider.sent());
             encrypted.awaitProbes();
             assertThat(bystander.accept()).isNull();
 
             new Outsider(plain).send(TransportKind.TCP, address, plain.node(1), ping);
-            Await.until("connected", () -> accepts(bystander));
+            await("connected").until(() -> accepts(bystander));
         }
     }
 

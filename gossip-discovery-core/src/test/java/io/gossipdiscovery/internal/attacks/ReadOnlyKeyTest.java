@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.attacks;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static io.gossipdiscovery.internal.swim.message.TransportKind.TCP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -21,7 +22,6 @@ import io.gossipdiscovery.internal.swim.message.PacketWriter;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.Frame;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
@@ -104,7 +104,7 @@ class ReadOnlyKeyTest {
             }
         }
         long expected = sent;
-        Await.until("all are rejected", () -> cluster.rejected(DropReason.UNKNOWN_KEY, DropReason.CORRUPT) == expected);
+        await("all are rejected").until(() -> cluster.rejected(DropReason.UNKNOWN_KEY, DropReason.CORRUPT) == expected);
         assertUnchanged();
     }
 
@@ -124,9 +124,8 @@ class ReadOnlyKeyTest {
     @Test
     void withTheKeyOfTheClusterTheSamePacketWorks() throws IOException {
         send(Frame.PACKET, cipher(KEY).encrypt(TCP, attack(new Message.Gossip())));
-        Await.until(
-                "the attacker is a member",
-                () -> node.members().stream().map(Member::id).anyMatch(ATTACKER::equals));
+        await("the attacker is a member")
+                .until(() -> node.members().stream().map(Member::id).anyMatch(ATTACKER::equals));
     }
 
     @Test

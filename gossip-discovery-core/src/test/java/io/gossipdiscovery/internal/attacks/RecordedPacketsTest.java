@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.attacks;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
 import static io.gossipdiscovery.internal.node.Nodes.awaitStatus;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
@@ -8,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.attacks.TappedNetwork.Sent;
 import io.gossipdiscovery.internal.swim.message.DropReason;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
@@ -95,7 +95,7 @@ class RecordedPacketsTest {
             return isHeld && held.add(sent) ? List.of() : List.of(sent);
         });
         cluster.node(NODES).register(instance("orders", "1"));
-        Await.until("some packets are held back", () -> held.size() >= 10);
+        await("some packets are held back").until(() -> held.size() >= 10);
         cluster.node(NODES).close();
         cluster.network.attack(List::of);
         awaitDeathOfLast();

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.attacks;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 
@@ -9,7 +10,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Nodes;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.swim.message.DropReason;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.Counters;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
@@ -67,10 +67,8 @@ final class TappedCluster implements AutoCloseable {
     void awaitAllKnown() {
         Nodes.awaitAllKnown(nodes().toArray(GossipDiscovery[]::new));
         for (GossipDiscovery node : nodes()) {
-            Await.until(
-                    node + " has the status and metadata of all",
-                    () -> node.members().stream().allMatch(TappedCluster::isComplete),
-                    node::members);
+            await(node + " has the status and metadata of all")
+                    .until(node::members, actual -> actual.stream().allMatch(TappedCluster::isComplete));
         }
     }
 
@@ -91,10 +89,8 @@ final class TappedCluster implements AutoCloseable {
                     .filter(other -> other != node)
                     .forEach(other -> node.checkNow(other.self().address()));
         }
-        expected.forEach((node, count) -> Await.until(
-                node + " has " + count + " answers",
-                () -> answeredProbes(node) >= count,
-                node.diagnostics()::counters));
+        expected.forEach(
+                (node, count) -> await(node + " has " + count + " answers").until(() -> answeredProbes(node) >= count));
     }
 
     private static long answeredProbes(GossipDiscovery node) {

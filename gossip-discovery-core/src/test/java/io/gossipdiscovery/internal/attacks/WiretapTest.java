@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.attacks;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,7 +9,6 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.attacks.TappedNetwork.Sent;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
 import java.util.ArrayList;
@@ -102,7 +102,7 @@ class WiretapTest {
         for (int i = 0; i < 3; i++) {
             cluster.awaitProbes();
         }
-        Await.until("the attack is counted", () -> cluster.rejected(attack.counted()) > rejected);
+        await("the attack is counted").until(() -> cluster.rejected(attack.counted()) > rejected);
         cluster.network.attack(List::of);
         assertThat(cluster.changes.all()).isEmpty();
         assertThat(cluster.catalogs()).isEqualTo(catalogs);

@@ -88,7 +88,7 @@ class CatalogTest {
     }
 
     @Test
-    void aLostInstanceIsKeptOnlyIfItWasUpAndNobodyElseHasItsAddress() {
+    void anInstanceOfADeadMemberIsKeptOnlyIfItWasUpAndItsAddressIsNotReused() {
         Instance taken = instance("orders", 2, InstanceStatus.UP);
         change(null, member(2, MemberStatus.ALIVE, 1, Instance.of("cart", "new", taken.host(), taken.port())));
         Member dead = member(

@@ -26,7 +26,7 @@ class ChangedServicesTest {
     private final Map<Address, Member> members = new LinkedHashMap<>();
 
     @Test
-    void eachSnapshotIsCompleteAndNamesAllServicesThatDifferFromAnyEarlierOne() {
+    void incrementalSnapshotsMatchAFullRebuildAndReportAllChangedServices() {
         CatalogKeeper keeper = new CatalogKeeper();
         List<CatalogSnapshot> earlier = new ArrayList<>(List.of(CatalogSnapshot.empty()));
         for (int step = 0; step < 300; step++) {

@@ -50,7 +50,7 @@ class ExternalCatalogTest {
     private CatalogSnapshot catalog = CatalogSnapshot.empty();
 
     @Test
-    void twoCopiesAreListedOnceAndTheHigherVersionWins() {
+    void anInstanceRegisteredByTwoNodesIsListedOnceAndTheHigherVersionWins() {
         set(registrar(A, copy(DB, 1)));
         set(registrar(B, copy(DB, 1)));
         assertThat(catalog.all("DB")).extracting(CatalogEntry::node).containsExactly(A);
@@ -98,7 +98,7 @@ class ExternalCatalogTest {
     }
 
     @Test
-    void onlyAnInstanceBesideASuspectNodeIsAvoided() {
+    void anInstanceOfASuspectRegistrarIsAvoidedOnlyIfTheyShareAMachine() {
         Instance remote = DB.withId("db-2").withHost("10.9.0.2");
         set(with(registrar(A, new ExternalInstance(DB, BESIDE, 1, false), copy(remote, 1)), MemberStatus.SUSPECT));
 
@@ -156,7 +156,7 @@ class ExternalCatalogTest {
 
     @ParameterizedTest
     @CsvSource({"ELSEWHERE, false", "UNREACHABLE, true"})
-    void aCopyThatIsReleasedAsUnreachableStaysUnconfirmed(ExternalState state, boolean stays) {
+    void anInstanceReleasedWhileUnreachableIsKeptAsUnconfirmed(ExternalState state, boolean stays) {
         set(registrar(A, new ExternalInstance(DB, state, 1, false)));
         set(registrar(A));
         set(registrar(A, copy(Instance.of("mail", "m", "10.9.0.3", 25), 1)));
@@ -207,7 +207,7 @@ class ExternalCatalogTest {
     }
 
     @Test
-    void aNodeDropsItsCopyWhenItSeesAHigherVersion() {
+    void aNodeDropsItsRegistrationWhenItSeesAHigherVersion() {
         registered.register(DB, ELSEWHERE, catalog, A);
         assertThat(registered.dropOutdated(set(registrar(B, copy(DB, 1))), A)).isFalse();
 
@@ -226,7 +226,7 @@ class ExternalCatalogTest {
     }
 
     @Test
-    void theExternalInstancesOfANodeFitItsMetadataBesideTheLargestOwnOnes() {
+    void externalAndOwnInstancesAtTheirSizeLimitsFitIntoTheNodeMetadata() {
         Instance large = DB.withMetadata(Map.of("text", "x".repeat(1000)));
         assertThatThrownBy(() -> {
                     for (int i = 0; ; i++) {
@@ -258,7 +258,7 @@ class ExternalCatalogTest {
     }
 
     @Test
-    void aFullNodeCanStillChangeAndDeregister() {
+    void aNodeAtTheInstanceLimitCanStillUpdateAndDeregisterInstances() {
         for (int i = 0; i < Limits.EXTERNAL_INSTANCES; i++) {
             registered.register(DB.withId("db-" + i), ELSEWHERE, catalog, A);
         }

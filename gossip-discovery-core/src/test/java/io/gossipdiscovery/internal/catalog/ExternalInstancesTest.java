@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.catalog;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,7 +13,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Nodes;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.history.TerminatedInstance;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.SiteLink;
@@ -41,8 +41,8 @@ class ExternalInstancesTest {
         registrar.drain(Duration.ofSeconds(30)).join();
         registrar.leave(Duration.ofSeconds(30)).join();
 
-        Await.until(
-                "it is an orphan", () -> other.catalog().all("db").stream().anyMatch(entry -> !entry.isRegistered()));
+        await("it is an orphan")
+                .until(() -> other.catalog().all("db").stream().anyMatch(entry -> !entry.isRegistered()));
         assertThat(other.select("db").instances()).containsExactly(DB);
         assertThat(other.diagnostics().terminatedInstances()).isEmpty();
         assertThatIllegalStateException()
@@ -53,7 +53,7 @@ class ExternalInstancesTest {
     void otherNodesLearnALink() {
         SiteLink link = Sites.link("us", SiteLink.State.LINKED);
         registrar.externalInstances().announce(link);
-        Await.until("the site is known", () -> !other.catalog().sites().isEmpty());
+        await("the site is known").until(() -> !other.catalog().sites().isEmpty());
         assertThat(other.catalog().sites().get(0).links()).containsExactly(new Site.Link(registrar.self(), true, link));
         assertThat(registrar.externalInstances().all()).isEmpty();
     }
@@ -95,13 +95,11 @@ class ExternalInstancesTest {
 
         other.externalInstances().deregister(DB.key());
 
-        Await.until(
-                "the registrar has dropped it",
-                () -> registrar.externalInstances().all().isEmpty());
+        await("the registrar has dropped it")
+                .until(() -> registrar.externalInstances().all().isEmpty());
         awaitListed(registrar, "db");
-        Await.until(
-                "the end is recorded",
-                () -> !registrar.diagnostics().terminatedInstances().isEmpty());
+        await("the end is recorded")
+                .until(() -> !registrar.diagnostics().terminatedInstances().isEmpty());
         assertThat(registrar.diagnostics().terminatedInstances())
                 .extracting(TerminatedInstance::instance)
                 .containsExactly(DB);
@@ -109,13 +107,12 @@ class ExternalInstancesTest {
         registrar.externalInstances().register(DB, ExternalState.ELSEWHERE);
 
         awaitListed(other, "db", "db-1");
-        Await.until(
-                "it runs again",
-                () -> registrar.diagnostics().terminatedInstances().isEmpty());
+        await("it runs again")
+                .until(() -> registrar.diagnostics().terminatedInstances().isEmpty());
     }
 
     @Test
-    void aNewNodeAndAReaderGetAllThatANodeCanRegister() throws IOException {
+    void aNewNodeAndAReadOnlyClientReceiveThousandsOfExternalInstances() throws IOException {
         for (int i = 0; i < 2048; i++) {
             registrar
                     .externalInstances()
@@ -124,7 +121,7 @@ class ExternalInstancesTest {
         awaitAllKnown(registrar, other);
         RunningNode late = start(withRegistrarAsSeed());
 
-        Await.until("it has all", () -> late.catalog().all("db").size() == 2048);
+        await("it has all").until(() -> late.catalog().all("db").size() == 2048);
         assertThat(new NodeClient(withRegistrarAsSeed()).catalog().all("db")).hasSize(2048);
     }
 

@@ -37,7 +37,7 @@ class RouterTest {
     private long generation = 1;
 
     @Test
-    void eachGroupIsCalledOnlyIfAllBetterOnesAreEmpty() {
+    void instancesArePreferredInTheOrderUpSuspectDrainingDead() {
         add("up", "suspect", "draining", "dead", "down");
         assertThat(select().leftOut().values())
                 .containsExactly(InstanceState.SUSPECT, InstanceState.DRAINING, InstanceState.DOWN, InstanceState.DEAD);
@@ -66,7 +66,7 @@ class RouterTest {
     }
 
     @Test
-    void filtersComeFirstAndAllMustAccept() {
+    void allFiltersAreAppliedBeforePriorities() {
         add("up", "up", "suspect");
         router = router.withFilter(it -> !it.id().equals("0"))
                 .withFilter(it -> !it.id().equals("1"));
@@ -88,7 +88,7 @@ class RouterTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1, 1", "5, 5, 5", "4, 3, 4", "4, 5, 9", "1, 9, 10"})
-    void flappingNeverTakesMoreThanHalfOfTheInstances(int healthy, int flapping, int called) {
+    void flappingInstancesGetCallsIfTheyOutnumberTheHealthyOnes(int healthy, int flapping, int called) {
         for (int i = 0; i < healthy + flapping; i++) {
             set(i, i < flapping ? "flapping" : "up");
         }
@@ -97,14 +97,14 @@ class RouterTest {
     }
 
     @Test
-    void instancesThatCannotBeCalledDoNotCountAsTheOtherHalf() {
+    void downAndSuspectInstancesDoNotCountTowardsThePanicThreshold() {
         add("up", "flapping", "flapping", "down", "suspect");
 
         assertThat(called()).containsExactly(0, 1, 2);
     }
 
     @Test
-    void aCallerExplainsItsEjectionsUntilANewProcessHasTheAddress() {
+    void theSelectionShowsAnInstanceAsEjectedUntilItRestarts() {
         Balancer<Instance> balancer =
                 new Balancer<>(Target::of, new Random(1)::nextDouble, Balancer.DEFAULT_EJECTION_TIME, true);
         add("up", "up");

@@ -78,7 +78,7 @@ class SiteCatalogTest {
     }
 
     @Test
-    void anImportThatOnlyAnEndedLinkNodeHadIsNotTrusted() {
+    void anInstanceImportedOnlyByADeadLinkNodeIsSiteDisconnected() {
         eu.register(2, imports("us", 2), link("us", LINKED));
         eu.setStatus(2, MemberStatus.DEAD);
 
@@ -88,7 +88,7 @@ class SiteCatalogTest {
     }
 
     @Test
-    void theNameOfTheOwnSiteMeansOnlyHereAndLeadsToNoImport() {
+    void theSuffixOfTheLocalSiteSelectsOnlyLocalInstances() {
         eu.run(3, LOCAL);
         eu.register(2, imports("us", 1), link("us", LINKED));
 
@@ -118,7 +118,7 @@ class SiteCatalogTest {
     }
 
     @Test
-    void aLocalNameWithTwoHyphensIsNoImportAndHidesNone() {
+    void aLocalNameWithTwoHyphensStaysLocalAndDoesNotHideAnImportedService() {
         eu.run(3, LOCAL.withService("my--orders"), LOCAL.withService("orders--us"));
         eu.register(2, imports("us", 1), link("us", LINKED));
 
@@ -139,7 +139,7 @@ class SiteCatalogTest {
     }
 
     @Test
-    void theLinkOfAnEndedNodeIsShownOnlyWhileItsImportsNeedIt() {
+    void theLinkOfADeadNodeIsShownOnlyWhileItHasUnconfirmedImports() {
         eu.register(2, imports("us", 1), link("us", LINKED), link("ap", LINKED));
 
         eu.setStatus(2, MemberStatus.DEAD);

@@ -64,7 +64,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void aRefusalEndsAnInstanceAlthoughAnotherProgramOpensThePortAtOnce() {
+    void aRefusedConnectionRemovesAnInstanceEvenIfItsPortReopens() {
         lose(2);
         setPorts(Result.REFUSED, 2);
         pass(A_MOMENT);
@@ -78,7 +78,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void silenceOnlySuspendsAnInstanceWhileTheNodeReachesNobody() {
+    void timeoutsStopCallsButDoNotRemoveAnInstanceWhileTheNodeIsIsolated() {
         lose(2);
         setPorts(Result.NO_REPLY, 2);
         pass(A_WHILE);
@@ -91,7 +91,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void silenceEndsAnInstanceIfTheNodeReachesOthers() {
+    void timeoutsRemoveAnInstanceIfOtherPortsAreReachable() {
         lose(2, 3);
         setPorts(Result.NO_REPLY, 2);
         pass(A_WHILE);
@@ -103,7 +103,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void aNodeThatLosesAllPortsAtOnceSuspectsItself() {
+    void anIsolatedNodeIgnoresFailedChecksIfAllPortsFailAtOnce() {
         lose(2, 3, 4);
         for (Result failure : List.of(Result.NO_REPLY, Result.REFUSED)) {
             setPorts(failure, 2, 3, 4);
@@ -114,7 +114,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void manyRefusalsCountIfTheNodeHasAPeer() {
+    void manyRefusedConnectionsAreNotIgnoredIfTheNodeHasAPeer() {
         members.put(9, member(9, MemberStatus.ALIVE, List.of()));
         lose(2, 3, 4);
         setPorts(Result.REFUSED, 2, 3, 4);
@@ -125,7 +125,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void anErrorOfThisMachineIsNoEvidence() {
+    void aCheckThatFailsWithALocalErrorIsIgnored() {
         lose(2, 3);
         setPorts(Result.LOCAL_ERROR, 2);
 
@@ -135,7 +135,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void aCheckThatTimesOutDuringAPauseIsNoEvidence() {
+    void aCheckThatTimesOutDuringAProcessPauseIsIgnored() {
         set(2, MemberStatus.ALIVE);
         set(2, MemberStatus.DEAD);
         var check = (PortCheckScheduler.InstanceCheck) keeper.advance(now).get(0);
@@ -160,11 +160,11 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void aMereSuspectIsCheckedOnlyAfterALookup() {
+    void aSuspectInstanceIsCheckedOnlyAfterItsServiceIsLookedUp() {
         isCalling = false;
         set(2, MemberStatus.SUSPECT);
         pass(A_WHILE);
-        Router.create().inBackground().select(keeper.catalog(), "orders");
+        Router.create().withoutRecordingLookups().select(keeper.catalog(), "orders");
         pass(A_WHILE);
         assertThat(checks).isZero();
 
@@ -174,7 +174,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void aLookupCountsForOneToTwoMinutes() {
+    void aLookupEnablesPortChecksForOneToTwoMinutes() {
         isCalling = false;
         set(2, MemberStatus.ALIVE);
         set(3, MemberStatus.ALIVE);
@@ -205,7 +205,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void deadInstancesThatAnswerRelieveAHealthyMinority() {
+    void deadInstancesThatPassChecksGetCallsIfTheyOutnumberTheHealthyOnes() {
         set(9, MemberStatus.ALIVE);
         set(3, MemberStatus.ALIVE);
         lose(2);
@@ -216,7 +216,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void replacedInstancesBehindAProxyDoNotAddUpToAMajority() {
+    void replacedInstancesWhosePortsStayOpenDoNotCountTowardsThePanicThreshold() {
         set(9, MemberStatus.ALIVE);
         set(2, MemberStatus.ALIVE);
         for (int number = 2; number < 6; number++) {
@@ -232,7 +232,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void frozenInstancesRelieveNobodyUntilTheyAnswerAgain() {
+    void frozenInstancesAreNotTreatedAsHealthyUntilTheyAnswerAgain() {
         set(9, MemberStatus.ALIVE);
         setPorts(Result.STALLED, 2, 3);
         lose(2, 3);
@@ -245,7 +245,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void aPortThatWasSilentRelievesNobodyBecauseAnotherProgramMayHaveIt() {
+    void anInstanceWhoseCheckOnceTimedOutIsNotTreatedAsHealthy() {
         set(9, MemberStatus.ALIVE);
         setPorts(Result.NO_REPLY, 2, 3, 4);
         lose(2, 3, 4);
@@ -290,7 +290,7 @@ class UnconfirmedInstancesTest {
 
     /** MariaDB blocks a host after 100 connections without a login. */
     @Test
-    void aPortThatNobodyCallsIsCheckedAfterPausesThatKeepDoubling() {
+    void thePortOfAnUnusedServiceIsCheckedWithExponentialBackoff() {
         isCalling = false;
         register(2, 1, ExternalState.BESIDE, instances(2, 2));
         stop(2);
@@ -303,7 +303,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void anInstanceThatBecomesUnconfirmedAgainAndAgainDoesNotStartThePausesAgain() {
+    void repeatedSuspicionDoesNotResetTheBackoff() {
         isCalling = false;
 
         for (int minute = 0; minute < 600; minute++) {
@@ -318,7 +318,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void failedChecksDoNotStartThePausesAgain() {
+    void failedChecksDoNotResetTheBackoff() {
         isCalling = false;
         lose(2);
         int accepted = 0;
@@ -348,7 +348,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void aStaleResultPromotesNothingUntilTheServiceIsCalled() {
+    void instancesWithStaleCheckResultsAreNotTreatedAsHealthyUntilCheckedAgain() {
         isCalling = false;
         set(9, MemberStatus.ALIVE);
         lose(2, 3);
@@ -363,7 +363,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void anAgentThatRestartsWithOtherAddressesHasOnlyTheLatestCalled() {
+    void onlyTheLatestInstanceIsCalledIfAnAgentRestartsWithNewAddresses() {
         for (int number = 2; number <= 5; number++) {
             register(20, number, ExternalState.ELSEWHERE, instances(number, number));
             assertThat(called()).containsExactly(String.valueOf(number));
@@ -376,7 +376,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void anInstanceEndsWhenALiveMemberRegistersAnotherAtItsAddress() {
+    void anInstanceIsRemovedWhenALiveMemberRegistersAnotherAtItsAddress() {
         register(20, 1, ExternalState.ELSEWHERE, instances(2, 2));
         stop(20);
         lose(3);
@@ -391,7 +391,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void twoApplicationsAtOnePortBothStayIfTheyLoseTheirGossip() {
+    void anUnconfirmedInstanceIsKeptIfOnlyASuspectMemberSharesItsAddress() {
         set(2, MemberStatus.ALIVE);
         members.put(3, member(3, MemberStatus.SUSPECT, List.of(instance(2).withService("mail"))));
 
@@ -456,7 +456,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void aCheckThatSucceedsStartsTheTimeAgain() {
+    void aSuccessfulCheckResetsTheExpiryTime() {
         addPeer();
         lose(2, 3, 4);
         for (int round = 0; round < 3; round++) {
@@ -512,7 +512,7 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void theImportsOfAStoppedLinkNodeEndWithTheirSiteWhenTheirPortsRefuse() {
+    void theImportsAndSiteOfAStoppedLinkNodeAreRemovedWhenConnectionsAreRefused() {
         addPeer();
         register(10, 1, ExternalState.ELSEWHERE, Sites.imports("us", 2), Sites.link("us", SiteLink.State.LINKED));
         stop(10);
@@ -528,7 +528,7 @@ class UnconfirmedInstancesTest {
 
     @ParameterizedTest
     @CsvSource({"us, LINKED, 0", "us, DISCONNECTED, 1", "ap, LINKED, 0", "af, LINKED, 1"})
-    void anImportExpiresIfALinkNodeThatShouldHaveItDoesNot(String site, SiteLink.State state, int left) {
+    void anImportedInstanceExpiresIfTheReplacingLinkNodeDoesNotImportIt(String site, SiteLink.State state, int left) {
         register(
                 10,
                 1,
@@ -539,7 +539,7 @@ class UnconfirmedInstancesTest {
         stop(10);
 
         register(11, 1, ExternalState.ELSEWHERE, List.of(), Sites.link(site, state));
-        pass(UnconfirmedInstances.TAKEOVER.plus(STEP));
+        pass(UnconfirmedInstances.LINK_TAKEOVER_TIMEOUT.plus(STEP));
 
         assertThat(keeper.catalog().all("orders--us")).hasSize(left);
     }

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.common;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.transport.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -37,7 +37,7 @@ class BackgroundLogTest {
             }
         }));
         log.warn("The first line");
-        Await.until("the log is blocked", isBlocked::isDone);
+        await("the log is blocked").until(isBlocked::isDone);
     }
 
     @AfterEach
@@ -56,7 +56,7 @@ class BackgroundLogTest {
 
         unblock.complete(null);
 
-        Await.until("all is written", () -> written.toString().contains("Fluent before {}"));
+        await("all is written").until(() -> written.toString().contains("Fluent before {}"));
         assertThat(written.toString())
                 .containsSubsequence("WARN", "Plain before {}", "the cause", "ERROR", "member=7")
                 .doesNotContain("Below the level");
@@ -71,7 +71,7 @@ class BackgroundLogTest {
 
         unblock.complete(null);
 
-        Await.until("all is written", () -> written.toString().contains("Line " + last + "."));
+        await("all is written").until(() -> written.toString().contains("Line " + last + "."));
         assertThat(written.toString()).contains("Dropped 3 log lines").doesNotContain("Line " + (last + 1) + ".");
     }
 }

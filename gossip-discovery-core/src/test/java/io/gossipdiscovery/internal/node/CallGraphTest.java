@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.calls.NamedBalancer;
@@ -10,7 +11,6 @@ import io.gossipdiscovery.internal.calls.metrics.CallGraph.Gap;
 import io.gossipdiscovery.internal.calls.metrics.CallGraph.Missing;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.report.history.HistoryEntry;
-import io.gossipdiscovery.internal.transport.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +27,7 @@ class CallGraphTest {
 
     @Test
     @Tag("slow")
-    void anyNodeKnowsAFailingCallButOnlyTheCallerHasTheProblem() {
+    void anyNodeDiagnosesFailingCallsButOnlyTheCallerListsThemAsItsProblem() {
         RunningNode stock = nodes.start();
         RunningNode job = nodes.start(stock);
         Nodes.awaitAllKnown(stock, job);
@@ -37,9 +37,8 @@ class CallGraphTest {
             balancer.foundNoInstance(System.nanoTime() - TimeUnit.SECONDS.toNanos(age));
         }
         job.diagnostics().add(new NamedBalancer("stock", balancer));
-        Await.until(
-                "the caller has the problem",
-                () -> !job.diagnostics().problems().isEmpty());
+        await("the caller has the problem")
+                .until(() -> !job.diagnostics().problems().isEmpty());
 
         Diagnosis found = stock.diagnostics().diagnose();
 
@@ -50,7 +49,7 @@ class CallGraphTest {
         assertThat(stock.diagnostics().problems()).isEmpty();
         job.diagnostics().diagnose();
         for (RunningNode node : List.of(stock, job)) {
-            Await.until("the history has the outage", () -> !outages(node).isEmpty());
+            await("the history has the outage").until(() -> !outages(node).isEmpty());
             assertThat(outages(node)).containsExactly("stock");
         }
     }
@@ -63,7 +62,7 @@ class CallGraphTest {
     }
 
     @Test
-    void membersThatHangSendNonsenseOrAreTooOldAreCounted() {
+    void membersThatHangSendInvalidDataOrRunAnOldVersionAreReportedAsMissing() {
         RunningNode asking = nodes.start();
         RunningNode hanging = nodes.start(asking);
         RunningNode nonsense = nodes.start(asking);

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
 import static io.gossipdiscovery.internal.node.Nodes.awaitStatus;
@@ -11,7 +12,6 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.report.history.Explanation;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -59,7 +59,7 @@ class ClusterTest {
         one.register(cart);
         awaitListed(two, "cart", "1");
         one.register(cart.withStatus(InstanceStatus.DRAINING));
-        Await.until("draining", () -> two.catalog().all("cart").stream().allMatch(CatalogEntry::isDraining));
+        await("draining").until(() -> two.catalog().all("cart").stream().allMatch(CatalogEntry::isDraining));
         awaitListed(two, "cart", "1");
         assertThat(one.deregister(cart)).isTrue();
         assertThat(one.deregister(cart)).isFalse();
@@ -106,7 +106,7 @@ class ClusterTest {
         awaitAllKnown(one, two, three);
         three.leave(Duration.ofSeconds(30)).join();
         awaitStatus(one, three.self().address(), MemberStatus.LEFT);
-        Await.until("the watcher has it", () -> one.members().equals(latest.get()));
+        await("the watcher has it").until(() -> one.members().equals(latest.get()));
     }
 
     @Test
@@ -142,9 +142,8 @@ class ClusterTest {
                         .seeds(one.self().address().toString()));
         again.register(instance("cart", "after"));
         awaitListed(one, "cart", "after");
-        Await.until(
-                "the members follow the catalog",
-                () -> one.members().stream().noneMatch(it -> it.id().equals(before)));
+        await("the members follow the catalog")
+                .until(() -> one.members().stream().noneMatch(it -> it.id().equals(before)));
         assertThat(again.self().address()).isEqualTo(before.address());
         assertThat(again.self().generation()).isGreaterThan(before.generation());
         assertThat(member(one, before.address()).orElseThrow().id()).isEqualTo(again.self());
@@ -157,7 +156,7 @@ class ClusterTest {
         RunningNode other = nodes.startWith(
                 config -> config.cluster("other").seeds(one.self().address().toString()));
         other.register(instance("cart", "other"));
-        Await.until("refused", () -> one.diagnostics().counters().get("rejected.cluster") >= 2);
+        await("refused").until(() -> one.diagnostics().counters().get("rejected.cluster") >= 2);
         assertThat(one.members()).extracting(Member::id).containsExactly(one.self());
         assertThat(one.catalog().services()).isEmpty();
         assertThat(other.joined()).isNotDone();

@@ -53,7 +53,7 @@ class CompareSettingsTest {
     }
 
     @Test
-    void manyReadersLeaveRoomForTheQueriesOfTheApplication() throws InterruptedException {
+    void concurrentComparisonsDoNotExhaustTheQueryLimit() throws InterruptedException {
         RunningNode asking = start();
         RunningNode slow = start(name(asking));
         awaitAllKnown(asking, slow);

@@ -1,11 +1,11 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.PortProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe;
@@ -47,23 +47,24 @@ class DeadInstancesTest {
             owner.register(Instance.of("running", "1", "127.0.0.1", running.getLocalPort()));
             owner.register(Instance.of("closed", "1", "127.0.0.1", closed.getLocalPort()));
             owner.register(Instance.of("silent", "1", "127.0.0.2", running.getLocalPort()));
-            Await.until("all are known", () -> caller.catalog().services().size() == 3);
+            await("all are known").until(() -> caller.catalog().services().size() == 3);
 
             isCut = true;
 
-            Await.until("two are dropped", () -> caller.catalog().services().size() < 2, caller::catalog);
+            await("two are dropped")
+                    .until(caller::catalog, actual -> actual.services().size() < 2);
             assertThat(caller.catalog().services()).containsExactly("running");
             assertThat(caller.select("running").instances()).hasSize(1);
             assertThat(caller.select("running").isLastResort()).isTrue();
 
             isStopped = true;
 
-            Await.until("the last is dropped", () -> caller.catalog().services().isEmpty());
+            await("the last is dropped").until(() -> caller.catalog().services().isEmpty());
 
             isCut = false;
 
-            Await.until(
-                    "all are back", () -> caller.select("closed").instances().size() == 1);
+            await("all are back")
+                    .until(() -> caller.select("closed").instances().size() == 1);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
@@ -10,7 +11,6 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -94,12 +94,12 @@ class GossipDiscoveryTest {
         RunningNode node = nodes.start(gate);
         long before = version(node);
         node.register(instance("cart", "0"));
-        Await.until("the event loop is blocked", () -> gate.isReached);
+        await("the event loop is blocked").until(() -> gate.isReached);
         for (int i = 1; i < 50; i++) {
             node.register(instance("cart", "" + i));
         }
         gate.open.countDown();
-        Await.until("all are sent", () -> node.members().get(0).instances().size() == 50);
+        await("all are sent").until(() -> node.members().get(0).instances().size() == 50);
         assertThat(version(node) - before).isEqualTo(2);
     }
 
@@ -119,9 +119,9 @@ class GossipDiscoveryTest {
         RunningNode node = nodes.start();
         List<Catalog> seen = new CopyOnWriteArrayList<>();
         node.watch(seen::add);
-        Await.until("the first call", () -> seen.size() == 1);
+        await("the first call").until(() -> seen.size() == 1);
         node.register(instance("cart", "1"));
-        Await.until("the second call", () -> seen.size() == 2);
+        await("the second call").until(() -> seen.size() == 2);
         assertThat(seen.get(1).services()).containsExactly("cart");
         assertThat(seen.get(1)).isSameAs(node.catalog());
     }
@@ -135,15 +135,15 @@ class GossipDiscoveryTest {
             hung.countDown();
             awaitUninterrupted(over);
         });
-        Await.until("it hangs", () -> hung.getCount() == 0);
+        await("it hangs").until(() -> hung.getCount() == 0);
         CountDownLatch elsewhere = new CountDownLatch(2);
         one.watch(one::catalog, catalog -> elsewhere.countDown(), task -> new Thread(task).start());
-        Await.until("the first call", () -> elsewhere.getCount() < 2);
+        await("the first call").until(() -> elsewhere.getCount() < 2);
         RunningNode two = nodes.start(one);
         two.register(instance("cart", "2"));
         awaitAllKnown(one, two);
         awaitListed(one, "cart", "2");
-        Await.until("others are called", () -> elsewhere.getCount() == 0);
+        await("others are called").until(() -> elsewhere.getCount() == 0);
         over.countDown();
     }
 
@@ -168,7 +168,7 @@ class GossipDiscoveryTest {
         RunningNode one = nodes.start();
         RunningNode two = nodes.start(one);
         // Windows counts CPU time in steps of 16 ms, so the node needs some work.
-        Await.until("it has used CPU time", () -> {
+        await("it has used CPU time").until(() -> {
             one.register(instance("busy", "1").withVersion(UUID.randomUUID().toString()));
             return one.diagnostics().cpuTime().toNanos() > 0;
         });
@@ -195,9 +195,8 @@ class GossipDiscoveryTest {
         new ServerSocket(address.port(), 1, address.inet()).close();
         new DatagramSocket(address.port(), address.inet()).close();
         // A thread that has done its last work is still listed for a moment.
-        Await.until(
-                "no thread of the node is left",
-                () -> Thread.getAllStackTraces().keySet().stream()
+        await("no thread of the node is left")
+                .until(() -> Thread.getAllStackTraces().keySet().stream()
                         .map(Thread::getName)
                         .filter(name -> name.startsWith("gossip"))
                         .noneMatch(name -> name.endsWith("" + address.port())));
@@ -211,7 +210,7 @@ class GossipDiscoveryTest {
             node.close();
             closed.countDown();
         });
-        Await.until("closed", () -> closed.getCount() == 0);
+        await("closed").until(() -> closed.getCount() == 0);
         assertThat(node.isRunning()).isFalse();
         node.close();
         assertThat(node.leave(Duration.ZERO)).succeedsWithin(Duration.ofSeconds(10));
@@ -234,7 +233,7 @@ class GossipDiscoveryTest {
             node.watch(leaver);
         }
         node.register(instance("cart", "1"));
-        Await.until("the node has left", () -> left.getCount() == 0);
+        await("the node has left").until(() -> left.getCount() == 0);
         assertThat(node.isRunning()).isFalse();
     }
 
@@ -261,9 +260,9 @@ class GossipDiscoveryTest {
         Gate gate = new Gate();
         RunningNode node = nodes.start(gate);
         node.register(instance("cart", "1"));
-        Await.until("the event loop is blocked", () -> gate.isReached);
+        await("the event loop is blocked").until(() -> gate.isReached);
         CompletableFuture<Void> left = node.leave(Duration.ofMillis(1));
-        Await.until("closing has begun", () -> !node.isRunning());
+        await("closing has begun").until(() -> !node.isRunning());
         gate.open.countDown();
         assertThat(left).succeedsWithin(Duration.ofSeconds(20));
     }

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
@@ -13,7 +14,6 @@ import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.Counters;
 import io.gossipdiscovery.internal.transport.TcpLimits;
 import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
@@ -101,15 +101,13 @@ class HostileInputTest {
         GossipDiscovery node = start(Duration.ofMillis(mustTimeOut ? 300 : 30_000));
         node.register(instance("cart", "1"));
         awaitListed(node, "cart", "1");
-        Await.until(
-                "the members follow the catalog",
-                () -> !node.members().get(0).instances().isEmpty());
+        await("the members follow the catalog")
+                .until(() -> !node.members().get(0).instances().isEmpty());
         List<Member> members = node.members();
         Catalog catalog = node.catalog();
         bad.deed().doTo(node);
         String name = Counters.name(bad.counted());
-        Await.until(
-                "counted as " + name, () -> node.diagnostics().counters().get(name) > 0, node.diagnostics()::counters);
+        await("counted as " + name).until(node.diagnostics()::counters, actual -> actual.get(name) > 0);
         assertThat(rejections(node)).isEqualTo(Map.of(name, 1L));
         assertThat(node.diagnostics().counters()).containsEntry("failures", 0L);
         assertThat(node.members()).isEqualTo(members);
@@ -117,16 +115,15 @@ class HostileInputTest {
     }
 
     @Test
-    void aNodeWorksOnAfterAllBadInput() throws IOException {
+    void aNodeKeepsWorkingAfterEveryKindOfBadInput() throws IOException {
         GossipDiscovery node = start(Duration.ofMillis(300));
         List<Case> all = cases().toList();
         for (Case bad : all) {
             bad.deed().doTo(node);
         }
-        Await.until(
-                "all are counted",
-                () -> rejections(node).values().stream().mapToLong(n -> n).sum() == all.size(),
-                node.diagnostics()::counters);
+        await("all are counted")
+                .until(() ->
+                        rejections(node).values().stream().mapToLong(n -> n).sum() == all.size());
         GossipDiscovery two = nodes.start(node);
         two.register(instance("stock", "1"));
         awaitAllKnown(node, two);

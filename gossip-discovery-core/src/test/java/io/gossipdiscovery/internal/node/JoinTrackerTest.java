@@ -25,7 +25,7 @@ class JoinTrackerTest {
     private final JoinTracker tracker = new JoinTracker(() -> members, () -> seeds, true);
 
     @Test
-    void aNodeHasJoinedOnlyWhenItHasTheListOfAPeer() {
+    void aNodeHasJoinedOnlyAfterReceivingTheMemberListOfAPeer() {
         assertThat(tracker.update(true, false)).isFalse();
         assertThat(tracker.status()).isEqualTo(new JoinStatus(State.JOINING, true));
 
@@ -58,7 +58,7 @@ class JoinTrackerTest {
     }
 
     @Test
-    void aSeedWithoutAnAddressMayStillAppear() {
+    void aNodeKeepsSearchingWhileItsSeedDoesNotResolve() {
         seeds = List.of(new SeedLookup("seeds:7946", List.of(), "unknown host", false));
 
         tracker.update(false, false);

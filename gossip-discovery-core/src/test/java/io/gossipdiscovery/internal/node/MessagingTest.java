@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,7 +10,6 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.node.callbacks.CallbackQueue;
 import io.gossipdiscovery.internal.node.callbacks.SubscriberQueue;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.messaging.QueryResponses;
 import io.gossipdiscovery.messaging.UserEvent;
 import java.nio.charset.StandardCharsets;
@@ -48,7 +48,7 @@ class MessagingTest {
         List<String> expected = new ArrayList<>(sent);
         expected.add("end");
         for (Queue<String> texts : received) {
-            Await.until("all arrived", () -> texts.contains("end"), texts::size);
+            await("all arrived").until(() -> texts.contains("end"));
             assertThat(texts).containsExactlyElementsOf(expected);
         }
     }
@@ -61,7 +61,7 @@ class MessagingTest {
         Queue<byte[]> received = new ConcurrentLinkedQueue<>();
         all[0].messaging().subscribe("test", event -> received.add(event.payload()));
         all[1].messaging().publish("test", large);
-        Await.until("it arrived", () -> !received.isEmpty());
+        await("it arrived").until(() -> !received.isEmpty());
         assertThat(received.remove()).isEqualTo(large);
         assertThatThrownBy(() -> all[1].messaging().publish("test", new byte[large.length + 1]))
                 .isInstanceOf(IllegalArgumentException.class);
@@ -78,7 +78,7 @@ class MessagingTest {
         one.messaging().subscribe("test", event -> received.add("running"));
         one.messaging().publish("test", NOTHING);
         one.messaging().publish("test", NOTHING);
-        Await.until("both arrived", () -> received.size() == 2);
+        await("both arrived").until(() -> received.size() == 2);
         assertThat(received).containsOnly("running");
     }
 
@@ -99,7 +99,7 @@ class MessagingTest {
         }
         end.countDown();
         queue.shutDown();
-        Await.until("all were passed on", thread::isTerminated);
+        await("all were passed on").until(thread::isTerminated);
 
         assertThat(received)
                 .hasSize(fitting + 1)
@@ -136,7 +136,7 @@ class MessagingTest {
         assertThat(responses.responses()).hasSize(2);
         assertThat(responses.responses().get(all[0].self())).isEqualTo(bytes("zero"));
         assertThat(responses.responses().get(all[1].self())).isEqualTo(bytes("one"));
-        Await.until("both were passed on", () -> single.size() == 2);
+        await("both were passed on").until(() -> single.size() == 2);
 
         QueryResponses carts = all[2].messaging()
                 .query("name", NOTHING, member -> !member.instances().isEmpty(), (member, response) -> {}, LONG)

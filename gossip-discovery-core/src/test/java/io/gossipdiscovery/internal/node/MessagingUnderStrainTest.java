@@ -1,12 +1,12 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.messaging.UserEvent;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +46,7 @@ class MessagingUnderStrainTest {
         }
         job.leave(LONG).join();
 
-        Await.until("all arrived", () -> received.get() == 5_000, received::get);
+        await("all arrived").until(received::get, actual -> actual == 5_000);
         assertThat(losses).hasValue(0);
     }
 
@@ -79,7 +79,7 @@ class MessagingUnderStrainTest {
         release.complete(null);
 
         int expected = accepted;
-        Await.until("all arrived", () -> received.get() == expected || losses.get() > 0);
+        await("all arrived").until(() -> received.get() == expected || losses.get() > 0);
         assertThat(losses).hasValue(0);
         assertThat(accepted).isBetween(10_000, 99_999);
     }
@@ -94,11 +94,11 @@ class MessagingUnderStrainTest {
         AtomicReference<Catalog> watched = new AtomicReference<>(CatalogSnapshot.empty());
         one.watch(watched::set);
         one.messaging().publish("test", NOTHING);
-        Await.until("the subscriber is stuck", () -> received.get() == 1);
+        await("the subscriber is stuck").until(() -> received.get() == 1);
 
         one.register(Nodes.instance("cart", "1"));
 
-        Await.until("the watcher is called", () -> watched.get().services().contains("cart"));
+        await("the watcher is called").until(() -> watched.get().services().contains("cart"));
         assertThat(one.messaging().query("name", NOTHING, LONG).join().responses())
                 .hasSize(1);
     }
@@ -114,7 +114,7 @@ class MessagingUnderStrainTest {
 
         one.messaging().publish("test", NOTHING);
 
-        Await.until("the event arrives", () -> received.get() == 1);
+        await("the event arrives").until(() -> received.get() == 1);
         assertThat(one.diagnostics().compareSettings()).isPresent();
     }
 

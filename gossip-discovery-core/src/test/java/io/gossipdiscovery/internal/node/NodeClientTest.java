@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static io.gossipdiscovery.internal.node.Nodes.awaitListed;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,7 +12,6 @@ import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.answers.MemberDetails;
 import io.gossipdiscovery.internal.report.answers.NodeReport;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.Frame;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
@@ -75,7 +75,7 @@ class NodeClientTest {
     }
 
     @Test
-    void anotherKeyIsTold() {
+    void aWrongKeyCausesAWrongKeyException() {
         Address node = encrypted().self().address();
         assertThatExceptionOfType(NodeClient.WrongKeyException.class)
                 .isThrownBy(() -> new NodeClient(config(EncryptionKey.generate())).members(node));
@@ -85,7 +85,7 @@ class NodeClientTest {
 
     @Test
     @Tag("slow")
-    void aListenerThatAnswersByteByByteIsGivenUp() throws Exception {
+    void theClientTimesOutIfAServerRespondsByteByByte() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             Address address = Address.of("127.0.0.1", server.getLocalPort());
             FutureTask<?> reading = new FutureTask<>(() -> reader.members(address));
@@ -94,7 +94,7 @@ class NodeClientTest {
                 byte[] frame =
                         Frame.PACKET.wrap(ByteBuffer.allocate(Frame.MAX_BYTES)).array();
                 socket.getOutputStream().write(frame, 0, 8);
-                Await.until("the reader gives up", () -> !canWrite(socket));
+                await("the reader gives up").until(() -> !canWrite(socket));
             }
             assertThatExceptionOfType(ExecutionException.class)
                     .isThrownBy(reading::get)
@@ -140,7 +140,7 @@ class NodeClientTest {
                 other.register(instance("large", node + "-" + i).withMetadata(large));
             }
         }
-        Await.until("registered", () -> seed.catalog().all("large").size() == 250);
+        await("registered").until(() -> seed.catalog().all("large").size() == 250);
         NodeClient reader = new NodeClient(NodeConfig.lan().cluster("test"));
         assertThat(reader.members(seed.self().address())).hasSize(11);
     }

@@ -1,10 +1,11 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
+
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -58,23 +59,17 @@ public final class Nodes implements AfterEachCallback {
         Set<Address> all =
                 Arrays.stream(nodes).map(node -> node.self().address()).collect(Collectors.toSet());
         for (GossipDiscovery node : nodes) {
-            Await.until(node + " knows all", () -> live(node).equals(all), node::members);
+            await(node + " knows all").until(() -> live(node), all::equals);
         }
     }
 
     public static void awaitStatus(GossipDiscovery node, Address of, MemberStatus status) {
-        Await.until(
-                of + " is " + status,
-                () -> member(node, of).map(m -> m.status() == status).orElse(false),
-                node::members);
+        await(of + " is " + status).until(() -> member(node, of).map(Member::status), Optional.of(status)::equals);
     }
 
     /** Waits until the node lists exactly these instance ids for the service. */
     public static void awaitListed(GossipDiscovery node, String service, String... ids) {
-        Await.until(
-                service + " has " + List.of(ids),
-                () -> ids(node, service).equals(Set.of(ids)),
-                () -> node.catalog().all(service));
+        await(service + " has " + List.of(ids)).until(() -> ids(node, service), Set.of(ids)::equals);
     }
 
     static Set<String> ids(GossipDiscovery node, String service) {

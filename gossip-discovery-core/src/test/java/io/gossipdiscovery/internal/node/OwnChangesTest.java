@@ -1,10 +1,10 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import java.time.Duration;
@@ -38,7 +38,7 @@ class OwnChangesTest {
             assertThat(listed(node)).as("step %d of seed %d", step, seed).hasSameElementsAs(node.registered());
         }
 
-        Await.until("the peer agrees, seed " + seed, () -> listed(peer).equals(listed(node)));
+        await("the peer agrees, seed " + seed).until(() -> listed(peer).equals(listed(node)));
     }
 
     private static Set<Instance> listed(GossipDiscovery node) {

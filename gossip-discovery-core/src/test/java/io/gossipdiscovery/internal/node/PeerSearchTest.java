@@ -1,11 +1,11 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ class PeerSearchTest {
     final Nodes nodes = new Nodes();
 
     @Test
-    void aFileThatIsWrittenLaterLeadsToTheCluster(@TempDir Path directory) throws IOException {
+    void aNodeJoinsThroughASeedFileThatIsWrittenAfterItsStart(@TempDir Path directory) throws IOException {
         RunningNode one = nodes.start();
         Path file = directory.resolve("seeds");
         RunningNode two = nodes.startWith(config -> config.seeds("file:" + file));
@@ -39,21 +39,19 @@ class PeerSearchTest {
         String stranger = other.self().address().toString();
         String gone = "127.0.0.1:1"; // never assigned as a free port
         RunningNode node = nodes.startWith(config -> config.seeds(gone, stranger));
-        Await.until(
-                "both reasons are known",
-                () -> node.diagnostics()
-                        .explainSeeds()
-                        .equals(List.of(
+        await("both reasons are known")
+                .until(
+                        node.diagnostics()::explainSeeds,
+                        actual -> actual.equals(List.of(
                                 gone + " (connection refused)",
                                 stranger
                                         + " (connected, but no reply: it cannot reach this node at "
                                         + node.self().address()
-                                        + ", or is not in this cluster)")),
-                node.diagnostics()::explainSeeds);
+                                        + ", or is not in this cluster)")));
     }
 
     @Test
-    void aThousandSeedsAreCounted() {
+    void theExplanationOfAThousandSeedsIsTruncated() {
         List<String> seeds =
                 IntStream.rangeClosed(1, 1000).mapToObj(it -> "127.0.0.1:" + it).toList();
 
@@ -63,7 +61,7 @@ class PeerSearchTest {
     }
 
     @Test
-    void aNodeWithoutPeersAsksAgainAfterAFailure() {
+    void aNodeWithoutPeersRetriesAFailedSeedLookup() {
         RunningNode one = nodes.start();
         AtomicInteger calls = new AtomicInteger();
         SeedSource unreliable = () -> {
@@ -94,7 +92,7 @@ class PeerSearchTest {
         RunningNode two = start(hanging, known);
 
         awaitAllKnown(one, two);
-        Await.until("it hangs", () -> called.getCount() == 0);
+        await("it hangs").until(() -> called.getCount() == 0);
         assertThat(two.diagnostics().seeds().get(0).failure()).isEqualTo("no answer yet");
         two.close();
         assertThat(two.isRunning()).isFalse();
@@ -102,7 +100,7 @@ class PeerSearchTest {
     }
 
     @Test
-    void aNameLeadsToTheCluster() {
+    void aNodeJoinsThroughASeedGivenAsAHostName() {
         RunningNode one = nodes.start();
         String seed = "localhost:" + one.self().address().port();
         RunningNode two = nodes.startWith(config -> config.seeds(seed));

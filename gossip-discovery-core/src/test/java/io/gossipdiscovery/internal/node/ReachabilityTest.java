@@ -1,9 +1,9 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.transport.Await;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -19,7 +19,7 @@ class ReachabilityTest {
         GossipDiscovery two = nodes.startWith(config -> config.bind(it -> it.withAdvertisedAddress("127.0.0.3"))
                 .seeds(one.self().address().toString()));
 
-        Await.until("it is unreached", two.diagnostics()::isUnreached, two.diagnostics()::counters);
+        await("it is unreached").until(() -> two.diagnostics().isUnreached());
 
         assertThat(two.diagnostics().counters()).containsEntry("probes.received", 0L);
         assertThat(one.diagnostics().isUnreached()).isFalse();
@@ -30,7 +30,7 @@ class ReachabilityTest {
         GossipDiscovery one = nodes.start();
         GossipDiscovery two = nodes.start(one);
 
-        Await.until("both are probed", () -> isProbed(one) && isProbed(two));
+        await("both are probed").until(() -> isProbed(one) && isProbed(two));
 
         assertThat(one.diagnostics().isUnreached()).isFalse();
         assertThat(two.diagnostics().isUnreached()).isFalse();

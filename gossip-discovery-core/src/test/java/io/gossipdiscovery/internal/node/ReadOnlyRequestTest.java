@@ -50,7 +50,7 @@ class ReadOnlyRequestTest {
     private static final String NEW_FIELD = "ff0203";
 
     @Test
-    void eachRequestHasItsBytes() {
+    void requestsHaveAStableWireFormat() {
         Map<ReadOnlyRequest<?>, String> requests = Map.of(
                 new ReadOnlyRequest.Traffic(),
                 "0100",
@@ -83,7 +83,7 @@ class ReadOnlyRequestTest {
     }
 
     @Test
-    void trafficHasItsBytesAndCanGetFields() {
+    void theTrafficResponseHasAStableAndExtensibleWireFormat() {
         MemberTraffic.Ages ages = new MemberTraffic.Ages(null, Duration.ofMillis(1));
 
         assertFormat(
@@ -93,7 +93,7 @@ class ReadOnlyRequestTest {
     }
 
     @Test
-    void detailsHaveTheirBytesAndCanGetFields() {
+    void theDetailsResponseHasAStableAndExtensibleWireFormat() {
         MemberDetails.Step step = new MemberDetails.Step(Instant.ofEpochMilli(0x1122), true, "a");
 
         assertFormat(
@@ -104,7 +104,7 @@ class ReadOnlyRequestTest {
     }
 
     @Test
-    void callsHaveTheirBytesAndCanGetFields() {
+    void theCallsResponseHasAStableAndExtensibleWireFormat() {
         CallWindow window = new CallWindow();
         window.stopTiming(window.startTiming(0), 1_000_000);
         IntStream.of(302, 404, 429, 500).forEach(it -> window.addServed(it, 0));
@@ -128,7 +128,7 @@ class ReadOnlyRequestTest {
     }
 
     @Test
-    void aDiagnosisHasItsBytesAndCanGetFields() {
+    void theDiagnoseResponseHasAStableAndExtensibleWireFormat() {
         Instant time = Instant.ofEpochMilli(7);
         String timeBytes = "0000000000000007";
         Problem problem = new Problem(
@@ -195,7 +195,7 @@ class ReadOnlyRequestTest {
     }
 
     @Test
-    void theCheckOfACanaryHasItsBytesAndCanGetFields() {
+    void theCanaryResponseHasAStableAndExtensibleWireFormat() {
         var metrics = new CallGraph.Metrics(9, 8, 7, 6, 5, 4, 3, 2, 1);
         assertFormat(
                 new ReadOnlyRequest.Canary(new CanaryCheck("s", "v", 5)),
@@ -210,7 +210,7 @@ class ReadOnlyRequestTest {
     }
 
     @Test
-    void aTerminatedInstanceHasItsBytesAndCanGetFields() {
+    void theTerminatedResponseHasAStableAndExtensibleWireFormat() {
         TerminatedInstance ended = new TerminatedInstance(
                 NODE,
                 Instance.of("s", "s", "s", 8080).withVersion("s"),
@@ -226,7 +226,7 @@ class ReadOnlyRequestTest {
     }
 
     @Test
-    void aReportHasItsBytesAndCanGetFields() {
+    void theReportResponseHasAStableAndExtensibleWireFormat() {
         NodeReport report =
                 new NodeReport(new TreeMap<>(Map.of("k", "v")), List.of(new Instance.Key("s", "i")), List.of("n"));
 
@@ -237,7 +237,7 @@ class ReadOnlyRequestTest {
     }
 
     @Test
-    void selectionsHaveTheirBytesAndCanGetFields() {
+    void theSelectionsResponseHasAStableAndExtensibleWireFormat() {
         Instance up = Instance.of("s", "a", "h", 80);
         Instance down = up.withId("b").withStatus(InstanceStatus.DOWN);
         Member member = new Member(
@@ -279,7 +279,7 @@ class ReadOnlyRequestTest {
     }
 
     @Test
-    void aReaderRoutesAroundTheInstancesThatItCannotUse() {
+    void removingInstancesFromAReportedCatalogRecomputesItsSelection() {
         Instance local = Instance.of("s", "a", "127.0.0.1", 80);
         Instance draining = Instance.of("s", "b", "h", 80).withStatus(InstanceStatus.DRAINING);
         Member member = new Member(

@@ -1,12 +1,12 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
@@ -57,7 +57,7 @@ class RestartAfterFailureTest {
         NodeId before = node.self();
         Queue<Integer> listed = new ConcurrentLinkedQueue<>();
         node.watch(catalog -> listed.add(catalog.all("stock").size()));
-        Await.until("the watcher is called", () -> !listed.isEmpty());
+        await("the watcher is called").until(() -> !listed.isEmpty());
 
         fail();
         node.register(Nodes.instance("cart", "2"));
@@ -84,15 +84,15 @@ class RestartAfterFailureTest {
 
         fail();
 
-        Await.until("both are told", () -> here.isDone() && there.isDone());
-        Await.until("the query has ended", open::isCancelled);
+        await("both are told").until(() -> here.isDone() && there.isDone());
+        await("the query has ended").until(open::isCancelled);
     }
 
     @Test
     void aNodeThatCannotStartAgainSaysSoAndKeepsTrying() {
         mayBind = false;
         fail();
-        Await.until("it has tried", () -> refusedBinds.get() > 0);
+        await("it has tried").until(() -> refusedBinds.get() > 0);
 
         assertThat(node.diagnostics().failure()).get().asString().contains("OutOfMemoryError");
         assertThat(node.select("stock").entries()).hasSize(1);
@@ -100,7 +100,7 @@ class RestartAfterFailureTest {
         assertThat(node.awaitVisible(1, LONG)).isCompletedExceptionally();
 
         mayBind = true;
-        Await.until("it works", () -> node.diagnostics().failure().isEmpty());
+        await("it works").until(() -> node.diagnostics().failure().isEmpty());
     }
 
     @Test
@@ -119,7 +119,7 @@ class RestartAfterFailureTest {
      */
     @Test
     @Tag("slow")
-    void aShortageAtAnyStepOfARestartLeavesAWorkingNode() {
+    void aNodeRecoversFromResourceExhaustionAtAnyStepOfARestart() {
         List<Starved> all = new ArrayList<>();
         for (int step = 0; step < 4; step++) {
             all.add(new Starved(step, 1));
@@ -132,22 +132,20 @@ class RestartAfterFailureTest {
         peer.messaging().publish("fail", NOTHING);
 
         for (Starved it : all) {
-            Await.until(
-                    "the node restarts at its port after a shortage from step " + it.firstStep,
-                    () -> !it.node.self().equals(it.first)
-                            && it.node.diagnostics().failure().isEmpty(),
-                    it.node.diagnostics()::failure);
+            await("the node restarts at its port after a shortage from step " + it.firstStep)
+                    .until(
+                            it.node.diagnostics()::failure,
+                            actual -> !it.node.self().equals(it.first) && actual.isEmpty());
             assertThat(it.steps.getAndSet(Integer.MIN_VALUE)).isGreaterThan(Math.min(2, it.firstStep));
         }
         peer.register(Nodes.instance("prices", "1"));
         for (Starved it : all) {
-            Await.until("its watcher learns of a change", () -> it.watched.contains("prices"));
+            await("its watcher learns of a change").until(() -> it.watched.contains("prices"));
             assertThat(it.node.self().address()).isEqualTo(it.first.address());
             it.node.close();
             String suffix = "-" + it.first.address().port();
-            Await.until(
-                    "no thread is left",
-                    () -> Thread.getAllStackTraces().keySet().stream()
+            await("no thread is left")
+                    .until(() -> Thread.getAllStackTraces().keySet().stream()
                             .noneMatch(thread -> thread.getName().endsWith(suffix)
                                     || thread.getName().equals("gossip")));
         }
@@ -203,7 +201,7 @@ class RestartAfterFailureTest {
     private void fail() {
         long failures = node.diagnostics().counters().get("failures");
         node.messaging().publish("fail", NOTHING);
-        Await.until("it has failed", () -> node.diagnostics().counters().get("failures") > failures);
+        await("it has failed").until(() -> node.diagnostics().counters().get("failures") > failures);
     }
 
     private GossipDiscovery start() {

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static io.gossipdiscovery.internal.node.Nodes.awaitAllKnown;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.messaging.Messaging;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
@@ -102,7 +102,7 @@ class SharedThreadsTest {
         String seed = node.self().address().toString();
         String key = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
         nodes.startWith(config -> config.seeds(seed).key(key));
-        Await.until("the log is blocked", isBlocked::isDone);
+        await("the log is blocked").until(isBlocked::isDone);
 
         assertThatANewWatcherSeesAChange(node);
         node.messaging().query("fail", NOTHING, LONG);
@@ -117,7 +117,7 @@ class SharedThreadsTest {
         GossipDiscovery node = nodes.start();
         part.add(node, this::block);
         node.register(instance("stock", "1"));
-        Await.until("the watcher blocks", isBlocked::isDone);
+        await("the watcher blocks").until(isBlocked::isDone);
 
         assertThatANewWatcherSeesAChange(node);
     }
@@ -133,7 +133,7 @@ class SharedThreadsTest {
         });
 
         assertThatANewWatcherSeesAChange(node);
-        Await.until("it is logged", () -> log.toString().contains("Thrown by " + part));
+        await("it is logged").until(() -> log.toString().contains("Thrown by " + part));
     }
 
     @Test
@@ -145,7 +145,7 @@ class SharedThreadsTest {
         });
         messaging.respond("echo", query -> query);
         messaging.query("slow", NOTHING, LONG);
-        Await.until("the handler blocks", isBlocked::isDone);
+        await("the handler blocks").until(isBlocked::isDone);
 
         assertThat(messaging.query("echo", NOTHING, LONG).join().responses()).hasSize(1);
     }
@@ -166,7 +166,7 @@ class SharedThreadsTest {
 
     /** The event loop compares the names of all subscribers, so a null would fail there. */
     @Test
-    void aWrongSubscriptionIsRefusedOnTheThreadOfItsCaller() {
+    void invalidSubscriptionArgumentsAreRejectedSynchronously() {
         Messaging messaging = nodes.start().messaging();
 
         assertThatIllegalArgumentException().isThrownBy(() -> messaging.subscribe(null, it -> {}));
@@ -183,9 +183,9 @@ class SharedThreadsTest {
             isCalled.set(true);
             hasSeenCart.set(catalog.services().contains("cart"));
         });
-        Await.until("the new watcher is called", isCalled::get);
+        await("the new watcher is called").until(isCalled::get);
         node.register(instance("cart", "1"));
-        Await.until("the new watcher sees the change", hasSeenCart::get);
+        await("the new watcher sees the change").until(hasSeenCart::get);
     }
 
     private void block() {

@@ -3,6 +3,7 @@ package io.gossipdiscovery.internal.node;
 import static io.gossipdiscovery.config.StartFailedException.Reason.BAD_ADDRESS;
 import static io.gossipdiscovery.config.StartFailedException.Reason.NOT_SECURED;
 import static io.gossipdiscovery.config.StartFailedException.Reason.PORT_TAKEN;
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -15,7 +16,6 @@ import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
-import io.gossipdiscovery.internal.transport.Await;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -121,9 +121,8 @@ class StartTest {
     void eachStartHasAHigherGeneration() {
         GossipDiscovery one = nodes.start();
         one.close();
-        Await.until(
-                "the clock has advanced",
-                () -> System.currentTimeMillis() > one.self().started().toEpochMilli());
+        await("the clock has advanced")
+                .until(() -> System.currentTimeMillis() > one.self().started().toEpochMilli());
         GossipDiscovery two = nodes.start();
         assertThat(two.self().generation()).isGreaterThan(one.self().generation());
     }

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.config.StartFailedException;
@@ -11,7 +12,6 @@ import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.Frame;
 import io.gossipdiscovery.internal.transport.NeedsSeveralAddresses;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
@@ -212,7 +212,7 @@ class StrainedJvmTest {
                     // the node has closed it
                 }
             }
-            Await.until("the node answers", () -> answers(address));
+            await("the node answers").until(() -> answers(address));
             assertThat(node.diagnostics().counters()).containsEntry("failures", 0L);
             assertThat(node.diagnostics().counters().get("rejected.capacity")).isPositive();
         }
@@ -234,7 +234,7 @@ class StrainedJvmTest {
     static final class Closing {
         public static void main(String[] arguments) throws Exception {
             RunningNode node = start(arguments[0]);
-            Await.until("it has used TCP", () -> node.diagnostics().counters().get("lifelines.opened") > 0);
+            await("it has used TCP").until(() -> node.diagnostics().counters().get("lifelines.opened") > 0);
             node.close();
             assertThat(Thread.getAllStackTraces().keySet())
                     .filteredOn(thread -> !thread.isDaemon())
@@ -330,22 +330,19 @@ class StrainedJvmTest {
         }
 
         private static void awaitWorking(RunningNode node, String service) {
-            Await.until(
-                    "the node learns of " + service,
-                    () -> {
-                        try {
-                            node.messaging()
-                                    .query(
-                                            "register if you list me",
-                                            service.getBytes(StandardCharsets.UTF_8),
-                                            Duration.ofMillis(200))
-                                    .get(5, TimeUnit.SECONDS);
-                        } catch (Exception e) {
-                            return false; // the node is starting again
-                        }
-                        return !node.select(service).entries().isEmpty();
-                    },
-                    node::members);
+            await("the node learns of " + service).until(() -> {
+                try {
+                    node.messaging()
+                            .query(
+                                    "register if you list me",
+                                    service.getBytes(StandardCharsets.UTF_8),
+                                    Duration.ofMillis(200))
+                            .get(5, TimeUnit.SECONDS);
+                } catch (Exception e) {
+                    return false; // the node is starting again
+                }
+                return !node.select(service).entries().isEmpty();
+            });
         }
     }
 
@@ -367,7 +364,7 @@ class StrainedJvmTest {
 
     /** Waits until only the event loop and the supervisor of each node are left. */
     private static void awaitIdleThreadsEnded(int nodes) {
-        Await.until("the idle threads end", () -> gossipThreads().size() == 2 * nodes, StrainedJvmTest::gossipThreads);
+        await("the idle threads end").until(StrainedJvmTest::gossipThreads, actual -> actual.size() == 2 * nodes);
     }
 
     static final class FewThreads {
@@ -393,7 +390,7 @@ class StrainedJvmTest {
             assertThat(watched).isEmpty();
 
             shortage.release(1_000);
-            Await.until("the watcher catches up", () -> watched.contains("new"));
+            await("the watcher catches up").until(() -> watched.contains("new"));
             assertThat(node.self()).as("without a restart").isEqualTo(first);
             assertThat(node.diagnostics().counters()).containsEntry("failures", 0L);
         }
@@ -443,7 +440,7 @@ class StrainedJvmTest {
             int before = openFiles();
             mayBind = false;
             node.messaging().publish("fail", new byte[0]);
-            Await.until("a restart has failed", () -> supervisor != null);
+            await("a restart has failed").until(() -> supervisor != null);
             awaitAttempt();
 
             List<Closeable> files = new ArrayList<>();
@@ -465,9 +462,9 @@ class StrainedJvmTest {
 
             assertThat(attempts).isGreaterThan(2);
             node.register(Nodes.instance("strained", "1"));
-            Await.until("it has a new id", () -> !node.self().equals(first));
+            await("it has a new id").until(() -> !node.self().equals(first));
             assertThat(node.self().address()).isEqualTo(first.address());
-            Await.until("no file is left open", () -> openFiles() <= before);
+            await("no file is left open").until(() -> openFiles() <= before);
             assertThat(new NodeClient(config).members(first.address())).isNotNull();
         }
 
@@ -476,9 +473,9 @@ class StrainedJvmTest {
             LongSupplier pauses = () -> ManagementFactory.getThreadMXBean()
                     .getThreadInfo(supervisor.getId())
                     .getWaitedCount();
-            Await.until("it pauses", RestartWithFewFiles::isPausing);
+            await("it pauses").until(RestartWithFewFiles::isPausing);
             long before = pauses.getAsLong();
-            Await.until("it pauses again", () -> pauses.getAsLong() > before && isPausing());
+            await("it pauses again").until(() -> pauses.getAsLong() > before && isPausing());
         }
 
         private static boolean isPausing() {
@@ -533,7 +530,7 @@ class StrainedJvmTest {
 
             batch(node);
 
-            Await.until("no file is left open", () -> openFiles() <= files);
+            await("no file is left open").until(() -> openFiles() <= files);
             long growth = usedHeap() - heap;
             assertThat(growth).isLessThan(STAYING * PODS * BYTES_PER_POD);
         }
@@ -545,16 +542,16 @@ class StrainedJvmTest {
                 String id = "pod-" + pod.self().generation();
                 pod.register(Instance.of(
                         "orders", id, "127.0.0.1", pod.self().address().port()));
-                Await.until("the pod is listed", () -> Nodes.ids(node, "orders").contains(id));
+                await("the pod is listed").until(() -> Nodes.ids(node, "orders").contains(id));
                 if (i % 2 == 0) {
                     pod.leave(Duration.ofMillis(100)).join();
                 }
                 pod.close();
                 node.checkNow(pod.self().address());
-                Await.until(
-                        "the pod is gone", () -> node.select("orders").entries().isEmpty());
+                await("the pod is gone")
+                        .until(() -> node.select("orders").entries().isEmpty());
             }
-            Await.until("the pods are forgotten", () -> node.members().size() == STAYING, node::members);
+            await("the pods are forgotten").until(node::members, actual -> actual.size() == STAYING);
             awaitIdleThreadsEnded(STAYING);
         }
     }

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static io.gossipdiscovery.internal.node.Nodes.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Instance;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -24,12 +24,12 @@ class UnreachableInstancesTest {
 
         cart.diagnostics().reportUnreachable(stock.self(), Instance.of("stock", "9", "1.2.3.4", 5));
         cart.diagnostics().reportUnreachable(stock.self(), wrong);
-        Await.until(
-                "stock knows", () -> !stock.diagnostics().unreachableInstances().isEmpty());
+        await("stock knows")
+                .until(() -> !stock.diagnostics().unreachableInstances().isEmpty());
         assertThat(stock.diagnostics().unreachableInstances()).containsExactly(wrong);
 
         stock.deregister(wrong);
-        Await.until(
-                "corrected", () -> stock.diagnostics().unreachableInstances().isEmpty());
+        await("corrected")
+                .until(() -> stock.diagnostics().unreachableInstances().isEmpty());
     }
 }

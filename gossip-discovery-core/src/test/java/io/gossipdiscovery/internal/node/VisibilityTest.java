@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static io.gossipdiscovery.internal.config.Setting.HEALTH_CEILING;
 import static io.gossipdiscovery.internal.config.Setting.LIFELINES;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_ATTEMPTS;
@@ -14,7 +15,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Visibility;
@@ -77,7 +77,7 @@ class VisibilityTest {
     }
 
     @Test
-    void aWaitReturnsTheKnownNumberAfterItsTimeout() {
+    void awaitVisibleReturnsAPartialResultOnTimeout() {
         GossipDiscovery[] all = three();
         all[1].register(instance("cart", "1"));
         Visibility reached = all[1].awaitVisible(1, Duration.ZERO).join();
@@ -132,7 +132,7 @@ class VisibilityTest {
 
         one.drain(Duration.ZERO).join();
 
-        Await.until("it drains", () -> one.select("cart").entries().stream().anyMatch(CatalogEntry::isDraining));
+        await("it drains").until(() -> one.select("cart").entries().stream().anyMatch(CatalogEntry::isDraining));
         assertThat(one.select("cart").entries())
                 .extracting(it -> it.instance().id())
                 .containsExactly("UP");

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.common.BackgroundLog;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.model.Subscription;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -80,7 +80,7 @@ class WatchersTest {
         try {
             runAll();
             BackgroundLog.getLogger(getClass()).warn("The end");
-            Await.until("the log is written", () -> log.toString().contains("The end"));
+            await("the log is written").until(() -> log.toString().contains("The end"));
         } finally {
             System.setErr(console);
         }

@@ -51,7 +51,7 @@ class WorkFollowsChangeTest {
      * The 1,000 members form 50 applications, each of which calls ten services ten times a second.
      */
     @Test
-    void twentyOpenPagesCostOneSampleEveryTwoSeconds() {
+    void twentyOpenClusterPagesShareOneCallSurveyEveryTwoSeconds() {
         MeasuredNode node = MeasuredNode.among(1000, 1, 20);
         Balancer<String> balancer = new Balancer<>(it -> new Target(it, 80), () -> 0.5, Duration.ZERO, true);
         long end = Duration.ofMinutes(15).toNanos();
@@ -78,7 +78,7 @@ class WorkFollowsChangeTest {
     @ParameterizedTest(name = "{0} instances on each member, {1} members for each service")
     @CsvSource({"1, 10", "16, 10", "16, 1000", "100, 1", "1, 10000"})
     @Tag("slow")
-    void aLossCostsInProportionToItsSize(int instances, int replicas) {
+    void allocationGrowsLinearlyWithTheNumberOfFailedInstances(int instances, int replicas) {
         IntToDoubleFunction bytes =
                 lost -> MeasuredNode.among(1 + MeasuredNode.SURVIVORS + lost / instances, instances, replicas)
                         .massLoss()

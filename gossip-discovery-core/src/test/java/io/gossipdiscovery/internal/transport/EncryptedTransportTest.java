@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.transport;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -51,13 +52,13 @@ class EncryptedTransportTest {
         assertThat(warnings).isEmpty();
 
         end.send(TransportKind.TCP, address, new byte[] {'G', 'D', 0});
-        Await.until("the node is logged", () -> warnings.size() == 1);
+        await("the node is logged").until(() -> warnings.size() == 1);
 
         assertThat(end.strangers).isEmpty();
         end.send(
                 TransportKind.UDP,
                 address,
                 new PacketCipher("other", keys, new SecureRandom()).refusal().array());
-        Await.until("a refusal is passed on", () -> end.strangers.contains(end.address));
+        await("a refusal is passed on").until(() -> end.strangers.contains(end.address));
     }
 }

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.transport;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static io.gossipdiscovery.internal.transport.TestTcpLimits.withFrameTimeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,11 +43,11 @@ class HostileConnectionsTest {
         for (int i = 0; i < 100; i++) {
             connect(node, "127.0.1." + (1 + i)).getOutputStream().write(LARGE, 0, 60_000);
         }
-        Await.until("the limit is reached", () -> node.rejections.contains(DropReason.CAPACITY));
+        await("the limit is reached").until(() -> node.rejections.contains(DropReason.CAPACITY));
 
         connect(node).getOutputStream().write(LARGE);
 
-        Await.until("it arrives", () -> node.arrivals.size() == 1);
+        await("it arrives").until(() -> node.arrivals.size() == 1);
     }
 
     @Test
@@ -61,11 +62,11 @@ class HostileConnectionsTest {
         }
         awaitReading(node);
         connect(node);
-        Await.until("one is closed", () -> node.rejections.contains(DropReason.CAPACITY));
+        await("one is closed").until(() -> node.rejections.contains(DropReason.CAPACITY));
 
         member.getOutputStream().write(LARGE, 10, LARGE.length - 10);
 
-        Await.until("it arrives", () -> node.arrivals.stream().anyMatch(this::isTcp));
+        await("it arrives").until(() -> node.arrivals.stream().anyMatch(this::isTcp));
     }
 
     @Test
@@ -73,7 +74,7 @@ class HostileConnectionsTest {
         RecordingEnd node = end(withFrameTimeout(TcpLimits.DEFAULT, Duration.ofMillis(300)));
         Socket stranger = connect(node);
         stranger.getOutputStream().write(LARGE, 0, 10);
-        Await.until("it is closed", () -> !canWrite(stranger));
+        await("it is closed").until(() -> !canWrite(stranger));
         node.awaitNextIteration(); // the node closes the connection before it reports the reason
         assertThat(node.rejections).containsExactly(DropReason.TRUNCATED);
     }
@@ -88,13 +89,13 @@ class HostileConnectionsTest {
                 .array();
         Socket first = connect(node);
         first.getOutputStream().write(request);
-        Await.until("the first is answered", () -> node.count("tcp.received") == 1);
+        await("the first is answered").until(() -> node.count("tcp.received") == 1);
         connect(node).getOutputStream().write(request);
-        Await.until("the second is answered", () -> node.count("tcp.received") == 2);
+        await("the second is answered").until(() -> node.count("tcp.received") == 2);
 
         connect(node).getOutputStream().write(LARGE);
 
-        Await.until("it arrives", () -> node.arrivals.size() == 1);
+        await("it arrives").until(() -> node.arrivals.size() == 1);
         assertThat(first.getInputStream().readAllBytes().length)
                 .as("the older answer is dropped")
                 .isLessThan(60 * LARGE.length);
@@ -116,7 +117,7 @@ class HostileConnectionsTest {
             node.transport.flush();
         });
 
-        Await.until("it arrives", () -> member.arrivals.size() == 1);
+        await("it arrives").until(() -> member.arrivals.size() == 1);
     }
 
     private boolean isTcp(RecordingEnd.Arrival arrival) {
@@ -128,7 +129,7 @@ class HostileConnectionsTest {
         for (int i = 0; i < 3; i++) {
             int before = node.arrivals.size();
             node.send(TransportKind.UDP, node.address, new byte[1]);
-            Await.until("a later packet arrives", () -> node.arrivals.size() > before);
+            await("a later packet arrives").until(() -> node.arrivals.size() > before);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.transport;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.swim.message.TransportKind;
@@ -37,7 +38,7 @@ class NoSocketTest {
         for (int i = 1; i <= 3; i++) {
             int failed = i;
             end.send(TransportKind.TCP, NOBODY, PACKET);
-            Await.until("it fails", () -> end.count("tcp.failed") == failed);
+            await("it fails").until(() -> end.count("tcp.failed") == failed);
         }
         assertThat(end.count("tcp.dropped")).isZero();
         assertThat(end.refused).isEmpty();
@@ -46,7 +47,7 @@ class NoSocketTest {
     @Test
     void aLifelineIsBroken() {
         end.openLifeline(NOBODY, PACKET);
-        Await.until("reported", () -> end.broken.equals(List.of(NOBODY)));
+        await("reported").until(() -> end.broken.equals(List.of(NOBODY)));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.transport;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static io.gossipdiscovery.internal.transport.RecordingEnd.REFUSING;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,7 +39,7 @@ class OutboundConnectionsTest {
         RecordingEnd one = end();
 
         one.send(TransportKind.TCP, REFUSING, PACKET);
-        Await.until("reported", () -> one.refused.equals(List.of(REFUSING)));
+        await("reported").until(() -> one.refused.equals(List.of(REFUSING)));
         assertThat(one.delivered).isEmpty();
         assertThat(one.count("tcp.failed")).isEqualTo(1);
     }
@@ -54,7 +55,7 @@ class OutboundConnectionsTest {
             for (int i = 0; i < 8; i++) {
                 one.send(TransportKind.TCP, one.address.withPort(full.getLocalPort()), PACKET);
             }
-            Await.until("all have ended", () -> one.count("tcp.sent") + one.count("tcp.failed") == 8);
+            await("all have ended").until(() -> one.count("tcp.sent") + one.count("tcp.failed") == 8);
         }
         assertThat(one.count("tcp.failed")).isPositive();
         assertThat(one.refused).isEmpty();
@@ -65,11 +66,11 @@ class OutboundConnectionsTest {
         RecordingEnd one = end();
         RecordingEnd two = end();
         one.openLifeline(two.address, PACKET);
-        Await.until("its packet arrives", () -> two.arrivals.size() == 1);
+        await("its packet arrives").until(() -> two.arrivals.size() == 1);
         assertThat(two.arrivals.get(0).packet()).isEqualTo(ByteBuffer.wrap(PACKET));
         assertThat(one.broken).isEmpty();
         two.eventLoop.close();
-        Await.until("it breaks", () -> one.broken.equals(List.of(two.address)));
+        await("it breaks").until(() -> one.broken.equals(List.of(two.address)));
         assertThat(one.count("lifelines.opened")).isEqualTo(1);
         assertThat(one.count("lifelines.broken")).isEqualTo(1);
     }
@@ -79,7 +80,7 @@ class OutboundConnectionsTest {
         RecordingEnd one = end();
 
         one.openLifeline(REFUSING, PACKET);
-        Await.until("reported", () -> one.broken.equals(List.of(REFUSING)));
+        await("reported").until(() -> one.broken.equals(List.of(REFUSING)));
         assertThat(one.count("lifelines.opened")).isZero();
     }
 
@@ -88,11 +89,11 @@ class OutboundConnectionsTest {
         RecordingEnd one = end();
         RecordingEnd two = end(1);
         one.openLifeline(two.address, PACKET);
-        Await.until("its packet arrives", () -> two.arrivals.size() == 1);
+        await("its packet arrives").until(() -> two.arrivals.size() == 1);
         one.closeLifeline(two.address);
         one.openLifeline(two.address, PACKET);
 
-        Await.until("the next lifeline has its place", () -> two.arrivals.size() == 2);
+        await("the next lifeline has its place").until(() -> two.arrivals.size() == 2);
         one.awaitNextIteration();
         assertThat(one.broken).isEmpty();
     }
@@ -102,9 +103,9 @@ class OutboundConnectionsTest {
         RecordingEnd host = end(2);
         RecordingEnd member = end();
         Socket oldest = lifeline(host);
-        Await.until("its packet arrives", () -> host.arrivals.size() == 1);
+        await("its packet arrives").until(() -> host.arrivals.size() == 1);
         member.openLifeline(host.address, PACKET);
-        Await.until("its packet arrives", () -> host.arrivals.size() == 2);
+        await("its packet arrives").until(() -> host.arrivals.size() == 2);
         lifeline(host);
         assertThat(isClosed(oldest)).isTrue();
         member.awaitNextIteration();
@@ -118,7 +119,7 @@ class OutboundConnectionsTest {
         for (int i = 1; i <= 4; i++) {
             int heard = i;
             lifeline(host);
-            Await.until("its packet arrives", () -> host.arrivals.size() == heard);
+            await("its packet arrives").until(() -> host.arrivals.size() == heard);
         }
         assertThat(host.rejections).isEmpty();
     }
@@ -127,7 +128,7 @@ class OutboundConnectionsTest {
     void aLifelineThatSendsMoreIsClosed() throws IOException {
         RecordingEnd host = end();
         Socket talker = lifeline(host);
-        Await.until("its packet arrives", () -> host.arrivals.size() == 1);
+        await("its packet arrives").until(() -> host.arrivals.size() == 1);
         talker.getOutputStream().write(1);
         assertThat(isClosed(talker)).isTrue();
         assertThat(host.arrivals).hasSize(1);

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.transport;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
@@ -62,7 +63,7 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, MemberListener, Outbox
                 self, NodeConfig.local(), WireVersions.CURRENT, RecordCodec.HINTS, new Random(1), this, listeners);
         driver = new ProtocolDriver(eventLoop, transport, swim, listeners, this);
         driver.start(List.of());
-        Await.until("the first turn ends", () -> turns.get() > 0);
+        await("the first turn ends").until(() -> turns.get() > 0);
     }
 
     @AfterEach
@@ -73,7 +74,7 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, MemberListener, Outbox
     @Test
     void theProtocolIsWokenAtItsDeadlines() {
         int before = turns.get();
-        Await.until("timers run", () -> turns.get() > before + 3);
+        await("timers run").until(() -> turns.get() > before + 3);
         assertThat(eventLoop.firstFailure()).isNotDone();
     }
 
@@ -82,21 +83,21 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, MemberListener, Outbox
         observerThrows = true;
         driver.command(now ->
                 swim.setRecords(now, List.of(new MetadataRecord(new RecordKey(1, 0), new byte[1], null))));
-        Await.until("reported", () -> eventLoop.counters().snapshot().get("failures") == 1);
+        await("reported").until(() -> eventLoop.counters().snapshot().get("failures") == 1);
         assertThat(eventLoop.firstFailure().join()).hasMessage("a listener");
         observerThrows = false;
         int before = turns.get();
-        Await.until("timers still run", () -> turns.get() > before + 3);
+        await("timers still run").until(() -> turns.get() > before + 3);
     }
 
     @Test
     void anExceptionAtTheEndOfATurnIsReported() {
         CountDownLatch told = new CountDownLatch(1);
         driver.command(now -> turnEndThrows = true);
-        Await.until("reported", eventLoop.firstFailure()::isDone);
+        await("reported").until(eventLoop.firstFailure()::isDone);
         turnEndThrows = false;
         driver.command(now -> told.countDown());
-        Await.until("commands still run", () -> told.getCount() == 0);
+        await("commands still run").until(() -> told.getCount() == 0);
     }
 
     @Test
@@ -110,7 +111,7 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, MemberListener, Outbox
             }
             driver.command(now -> done.countDown());
         });
-        Await.until("all commands ran", () -> done.getCount() == 0);
+        await("all commands ran").until(() -> done.getCount() == 0);
         assertThat(ends[1] - ends[0]).as("ends until the last of them").isLessThanOrEqualTo(1);
     }
 
@@ -118,7 +119,7 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, MemberListener, Outbox
     @ValueSource(ints = {20, 400})
     void afterAPauseAllWaitingPacketsComeBeforeTimers(int lateMillis) throws IOException {
         driver.command(now -> swim.setSeeds(now, List.of(Address.parse("127.0.0.9:1"))));
-        Await.until("a seed is asked", () -> events.contains("sent"));
+        await("a seed is asked").until(() -> events.contains("sent"));
         CountDownLatch pause = new CountDownLatch(1);
         AtomicLong alarm = new AtomicLong(Long.MAX_VALUE);
         driver.command(now -> {
@@ -127,13 +128,13 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, MemberListener, Outbox
             alarm.set(swim.nextDeadlineNanos());
             awaitOver(pause);
         });
-        Await.until("the event loop is blocked", () -> alarm.get() != Long.MAX_VALUE);
+        await("the event loop is blocked").until(() -> alarm.get() != Long.MAX_VALUE);
         events.clear();
         sendGarbage(200, 4);
         long late = TimeUnit.MILLISECONDS.toNanos(lateMillis);
-        Await.until("a timer is late", () -> System.nanoTime() - alarm.get() > late);
+        await("a timer is late").until(() -> System.nanoTime() - alarm.get() > late);
         pause.countDown();
-        Await.until("a seed is asked again", () -> events.contains("sent"));
+        await("a seed is asked again").until(() -> events.contains("sent"));
         assertThat(events.indexOf("sent")).as("packets read before").isEqualTo(204);
     }
 
@@ -156,7 +157,7 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, MemberListener, Outbox
         driver.command(now -> ran.countDown());
         CountDownLatch afterwards = new CountDownLatch(1);
         eventLoop.loop().execute(afterwards::countDown);
-        Await.until("the event loop has continued", () -> afterwards.getCount() == 0);
+        await("the event loop has continued").until(() -> afterwards.getCount() == 0);
         assertThat(ran.getCount()).isEqualTo(1);
     }
 

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.transport;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static io.gossipdiscovery.internal.transport.RecordingEnd.REFUSING;
 import static io.gossipdiscovery.internal.transport.TestTcpLimits.withFrameTimeout;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,10 +46,10 @@ class TransportTest {
         RecordingEnd two = end();
         byte[] packet = random(1400);
         one.send(TransportKind.UDP, two.address, packet);
-        Await.until("it arrives", () -> !two.arrivals.isEmpty());
+        await("it arrives").until(() -> !two.arrivals.isEmpty());
         assertThat(two.arrivals)
                 .containsExactly(new RecordingEnd.Arrival(TransportKind.UDP, one.address, ByteBuffer.wrap(packet)));
-        Await.until("it counts as sent", () -> one.count("udp.bytes.sent") == 1400);
+        await("it counts as sent").until(() -> one.count("udp.bytes.sent") == 1400);
         assertThat(two.count("udp.bytes.received")).isEqualTo(1400);
     }
 
@@ -58,7 +59,7 @@ class TransportTest {
         RecordingEnd one = new RecordingEnd(opened(), InetAddress.getByName("127.0.0.2"), TcpLimits.DEFAULT);
         RecordingEnd two = end();
         one.send(TransportKind.TCP, two.address, new byte[] {1});
-        Await.until("it arrives", () -> !two.arrivals.isEmpty());
+        await("it arrives").until(() -> !two.arrivals.isEmpty());
         assertThat(two.arrivals.get(0).from().host()).isEqualTo("127.0.0.2");
     }
 
@@ -68,10 +69,10 @@ class TransportTest {
         RecordingEnd two = end();
         byte[] packet = random(WireFormat.MAX_TCP_BYTES);
         one.send(TransportKind.TCP, two.address, packet);
-        Await.until("it arrives", () -> !two.arrivals.isEmpty());
+        await("it arrives").until(() -> !two.arrivals.isEmpty());
         RecordingEnd.Arrival arrival = two.arrivals.get(0);
         assertThat(arrival.packet()).isEqualTo(ByteBuffer.wrap(packet));
-        Await.until("it counts as sent", () -> one.count("tcp.sent") == 1);
+        await("it counts as sent").until(() -> one.count("tcp.sent") == 1);
         assertThat(two.count("tcp.bytes.received")).isEqualTo(8 + packet.length);
         assertThat(two.rejections).isEmpty();
     }
@@ -81,8 +82,8 @@ class TransportTest {
         RecordingEnd one = end();
         one.send(TransportKind.UDP, one.address, new byte[UdpSocket.MAX_BYTES + 1]);
         one.send(TransportKind.TCP, one.address, new byte[Frame.MAX_BYTES + 1]);
-        Await.until("dropped", () -> one.count("udp.dropped") == 1);
-        Await.until("dropped", () -> one.count("tcp.dropped") == 1);
+        await("dropped").until(() -> one.count("udp.dropped") == 1);
+        await("dropped").until(() -> one.count("tcp.dropped") == 1);
     }
 
     @Test
@@ -90,9 +91,9 @@ class TransportTest {
         RecordingEnd one = end(new Limit().outbound(1));
 
         one.send(TransportKind.TCP, REFUSING, new byte[10]);
-        Await.until("the first fails", () -> one.count("tcp.failed") == 1);
+        await("the first fails").until(() -> one.count("tcp.failed") == 1);
         one.send(TransportKind.TCP, REFUSING, new byte[10]);
-        Await.until("the second fails", () -> one.count("tcp.failed") == 2);
+        await("the second fails").until(() -> one.count("tcp.failed") == 2);
         assertThat(one.count("tcp.dropped")).isZero();
     }
 
@@ -106,8 +107,8 @@ class TransportTest {
             }
             one.transport.flush();
         });
-        Await.until("two arrive", () -> two.arrivals.size() == 2);
-        Await.until("two are sent", () -> one.count("tcp.sent") == 2);
+        await("two arrive").until(() -> two.arrivals.size() == 2);
+        await("two are sent").until(() -> one.count("tcp.sent") == 2);
         assertThat(one.count("tcp.dropped")).isEqualTo(3);
     }
 
@@ -119,11 +120,11 @@ class TransportTest {
         Socket second = guest(one, "127.0.0.2");
         RecordingEnd other = end();
         other.send(TransportKind.TCP, one.address, new byte[] {7});
-        Await.until("both earlier connections are accepted", () -> one.arrivals.size() == 1);
+        await("both earlier connections are accepted").until(() -> one.arrivals.size() == 1);
         one.awaitNextIteration();
         first.getOutputStream().write('G');
         other.send(TransportKind.TCP, one.address, new byte[] {7});
-        Await.until("a later packet arrives", () -> one.arrivals.size() == 2);
+        await("a later packet arrives").until(() -> one.arrivals.size() == 2);
         one.awaitNextIteration();
         guest(one, "127.0.0.2");
         assertThat(isClosed(first)).as("the oldest of its host").isTrue();
@@ -145,7 +146,7 @@ class TransportTest {
         for (int i = 0; i < 50; i++) {
             two.send(TransportKind.TCP, one.address, new byte[] {7});
         }
-        Await.until("all arrive", () -> one.arrivals.size() == 50, one.arrivals::size);
+        await("all arrive").until(one.arrivals::size, actual -> actual == 50);
     }
 
     @Test
@@ -157,8 +158,8 @@ class TransportTest {
         ByteBuffer request = Frame.READ_ONLY.wrap(ByteBuffer.allocate(length));
         Socket guest = guest(one);
         guest.getOutputStream().write(request.array());
-        Await.until("the request arrives", () -> one.count("tcp.received") == 1);
-        Await.until("it is closed", () -> !canWrite(guest));
+        await("the request arrives").until(() -> one.count("tcp.received") == 1);
+        await("it is closed").until(() -> !canWrite(guest));
     }
 
     private static boolean canWrite(Socket guest) {
@@ -192,7 +193,7 @@ class TransportTest {
             one.failsOnce.set(true);
             one.send(kind, one.address, new byte[] {1});
             one.send(kind, one.address, new byte[] {2});
-            Await.until("the other packet arrives", () -> one.arrivals.size() == 1);
+            await("the other packet arrives").until(() -> one.arrivals.size() == 1);
         }
         assertThat(one.count("failures")).isEqualTo(2);
         assertThat(one.eventLoop.firstFailure().getNow(null)).isInstanceOf(OutOfMemoryError.class);
@@ -207,13 +208,11 @@ class TransportTest {
         one.send(TransportKind.TCP, REFUSING, new byte[] {1});
         one.openLifeline(one.address, new byte[] {1});
         guest(one).close();
-        Await.until(
-                "all were used",
-                () -> one.arrivals.size() == 2 && one.refused.size() == 1 && one.rejections.size() == 1);
+        await("all were used")
+                .until(() -> one.arrivals.size() == 2 && one.refused.size() == 1 && one.rejections.size() == 1);
         one.closeLifeline(one.address);
-        Await.until(
-                "only the ports are open",
-                () -> sockets.stream().filter(Channel::isOpen).count() == 2);
+        await("only the ports are open")
+                .until(() -> sockets.stream().filter(Channel::isOpen).count() == 2);
     }
 
     @Test
@@ -223,8 +222,8 @@ class TransportTest {
         Socket guest = guest(one);
         guest.getOutputStream()
                 .write(ByteBuffer.allocate(20).put(frame).put(frame).array());
-        Await.until("it arrives", () -> one.arrivals.size() == 1);
-        Await.until("it is closed", () -> isClosed(guest));
+        await("it arrives").until(() -> one.arrivals.size() == 1);
+        await("it is closed").until(() -> isClosed(guest));
         assertThat(one.arrivals.get(0).packet()).isEqualTo(ByteBuffer.wrap(new byte[] {10, 11}));
         assertThat(one.arrivals).hasSize(1);
     }
@@ -238,7 +237,7 @@ class TransportTest {
         for (byte piece : frame) {
             guest.getOutputStream().write(piece);
         }
-        Await.until("it arrives", () -> one.arrivals.size() == 1);
+        await("it arrives").until(() -> one.arrivals.size() == 1);
         assertThat(one.rejections).isEmpty();
     }
 
@@ -263,9 +262,8 @@ class TransportTest {
         InetAddress ip = one.address.inet();
         new ServerSocket(one.address.port(), 1, ip).close();
         new DatagramSocket(one.address.port(), ip).close();
-        Await.until(
-                "the thread has ended",
-                () -> Thread.getAllStackTraces().keySet().stream()
+        await("the thread has ended")
+                .until(() -> Thread.getAllStackTraces().keySet().stream()
                         .noneMatch(t -> t.getName().equals("gossip-to-be-closed")));
     }
 

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.upgrade;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.client.NodeClient;
@@ -15,7 +16,6 @@ import io.gossipdiscovery.internal.swim.message.PacketWriter;
 import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
@@ -78,7 +78,7 @@ class MixedReleasesTest {
         RunningNode seed = start(key, pretending(LATER, key));
         RunningNode joiner = start(key, pretending(LATER, key), address(seed));
 
-        Await.until("several packets", () -> count(seed, "version") > 2 && count(joiner, "version") > 2, () -> log);
+        await("several packets").until(() -> count(seed, "version") > 2 && count(joiner, "version") > 2);
 
         assertThat(log)
                 .containsExactlyInAnyOrder(
@@ -106,8 +106,7 @@ class MixedReleasesTest {
             }
         }
 
-        Await.until(
-                "both are dropped", () -> count(node, "not_encrypted") == 1 && count(node, "corrupt") == 1, () -> log);
+        await("both are dropped").until(() -> count(node, "not_encrypted") == 1 && count(node, "corrupt") == 1);
         assertThat(count(node, "version")).isZero();
         assertThat(log).isEmpty();
     }

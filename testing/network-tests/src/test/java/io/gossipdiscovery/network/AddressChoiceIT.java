@@ -131,7 +131,7 @@ class AddressChoiceIT {
         startPeer("0.0.0.0", "--seed=seed.test");
 
         awaitInstanceAt("10.1.0.1", "10.1.0.2");
-        assertThat(log).doesNotContain("move there");
+        assertThat(log).doesNotContain("Changed the advertised address");
     }
 
     @Test
@@ -143,7 +143,7 @@ class AddressChoiceIT {
         startPeer("0.0.0.0", "--seed=[fd00::2]:7946");
 
         awaitInstanceAt("fd00::1", "10.1.0.2");
-        assertThat(log).doesNotContain("move there");
+        assertThat(log).doesNotContain("Changed the advertised address");
     }
 
     @Test

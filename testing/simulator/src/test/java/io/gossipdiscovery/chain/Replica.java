@@ -108,7 +108,7 @@ final class Replica {
         freeThreads--;
         long start = chain.nanos();
         CallWindow window = calls.served().window();
-        CallWindow.Second second = window.startTiming(start);
+        CallWindow.Period second = window.startTiming(start);
         IntConsumer done = status -> {
             freeThreads++;
             window.stopTiming(second, chain.nanos() - start);

@@ -166,7 +166,7 @@ final class Pod {
     private Reply counted(boolean isNotFound, Reply reply) {
         Duration start = world.now();
         CallWindow window = calls.served().window();
-        CallWindow.Second second = window.startTiming(start.toNanos());
+        CallWindow.Period second = window.startTiming(start.toNanos());
         serving.add(start);
         return failure -> {
             int status = statusOf(failure, isNotFound);

@@ -311,7 +311,7 @@ final class SystemRun {
                 site.stop(old.process);
             }
         }
-        runFor(site == home ? UnconfirmedInstances.TAKEOVER.plus(SURGE) : WARM_UP);
+        runFor(site == home ? UnconfirmedInstances.LINK_TAKEOVER_TIMEOUT.plus(SURGE) : WARM_UP);
         checks.checkHealed();
     }
 }

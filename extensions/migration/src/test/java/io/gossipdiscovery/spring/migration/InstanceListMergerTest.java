@@ -23,11 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 
 /** Gossip knows machine N as 10.0.0.N, and the other registry knows it as host-N. */
+@Tag("slow")
 class InstanceListMergerTest {
     private final InstanceLifetimes seen = new InstanceLifetimes();
     private InstanceListMerger merge = new InstanceListMerger(seen, false);

@@ -41,8 +41,8 @@ public final class Balancer<T> {
     public static final Duration DEFAULT_EJECTION_TIME = Duration.ofMinutes(5);
 
     /**
-     * The rank of the fallback address. It may lead to any of the instances, so outlier detection
-     * does not compare it with them.
+     * The rank that identifies the fallback address. That address may route calls to any instance of the service, so
+     * outlier detection does not compare it with the instances.
      */
     public static final int FALLBACK_RANK = Integer.MAX_VALUE;
 
@@ -80,8 +80,8 @@ public final class Balancer<T> {
      * Returns instances for the application to filter with its own routing rules, for example by
      * weights. The list is the same object until its contents change.
      */
-    public synchronized List<T> offer(CandidateSubset offer, long nowNanos) {
-        return instances.offer(offer, nowNanos);
+    public synchronized List<T> offer(CandidateSubset subset, long nowNanos) {
+        return instances.offer(subset, nowNanos);
     }
 
     /**
@@ -97,24 +97,24 @@ public final class Balancer<T> {
     }
 
     /**
-     * Returns an equal list from which a pick is cheap, if the routing rules have made it before.
-     * This method does not wait for a concurrent pick.
+     * Returns a cached list with the same elements as the given one, or the given list if none is cached. Picking from
+     * a cached list is faster, because its priority levels are already computed. This method does not wait for a
+     * concurrent pick.
      */
-    public List<T> intern(List<T> left) {
-        return instances.intern(left);
+    public List<T> intern(List<T> allowed) {
+        return instances.intern(allowed);
     }
 
     /**
-     * Picks one of the instances that the application's routing rules have left.
-     * An instance that is listed twice gets twice as many calls, and one that was not
-     * passed to {@link #update} counts as healthy.
+     * Picks an instance from a list that the application's routing rules have filtered. An instance that is listed
+     * twice gets twice as many calls, and one that was not passed to {@link #update} counts as healthy.
      */
-    public synchronized Optional<T> pick(List<T> left, Collection<Target> tried, long nowNanos) {
-        if (left.isEmpty()) {
+    public synchronized Optional<T> pick(List<T> allowed, Collection<Target> tried, long nowNanos) {
+        if (allowed.isEmpty()) {
             return Optional.empty();
         }
         instances.ejections.expire(nowNanos);
-        Member<T> chosen = priorities.choose(instances.levelsOf(left, nowNanos), tried, nowNanos);
+        Member<T> chosen = priorities.choose(instances.levelsOf(allowed, nowNanos), tried, nowNanos);
         return Optional.of(chosen.candidate().instance());
     }
 
@@ -140,7 +140,8 @@ public final class Balancer<T> {
         if (reported == Outcome.CANCELLED || reported == Outcome.TIMEOUT) {
             outcome = isEarly ? Outcome.ABANDONED : Outcome.TIMEOUT;
         }
-        // An early timeout says nothing about the instance, but the call has failed all the same.
+        // A timeout well below the typical latency does not count against the instance, but is still a failed call in
+        // the statistics of the service.
         count(call, reported == Outcome.TIMEOUT ? reported : outcome, failure, nowNanos);
         if (!record.isGone) {
             boolean wasOutlier = record.detector.isOutlier();
@@ -157,7 +158,8 @@ public final class Balancer<T> {
 
     private void count(Call<T> call, Outcome outcome, @Nullable ConnectionFailure failure, long nowNanos) {
         long duration = nowNanos - call.startNanos;
-        // A cancelled call counts only if it had already waited far too long.
+        // An abandoned call is left out of the statistics, unless it was already hanging, in which case it counts as a
+        // timeout.
         boolean isCancelled = outcome == Outcome.ABANDONED && !call.record.group.isHanging(duration);
         window.stopTiming(call.startSecond, isCancelled ? 0 : duration);
         if (outcome == Outcome.SUCCESS || outcome.isUnserved()) {
@@ -202,7 +204,7 @@ public final class Balancer<T> {
             CheckRequest check, Optional<ConnectionFailure> failure, long startNanos, long nowNanos) {
         if (instances.ejections.checked(check, failure.orElse(null), startNanos, nowNanos)) {
             reporter.add(Kind.EJECTED, check.record(), failure.orElseThrow().name());
-            instances.ejections.wantSiblings(check, instances.records());
+            instances.ejections.requestSiblingChecks(check, instances.records());
         }
     }
 
@@ -212,8 +214,8 @@ public final class Balancer<T> {
     }
 
     /**
-     * Returns the calls to the service as a whole. The node's event loop reads them, so they have a
-     * lock of their own, which no pick holds.
+     * Returns the call statistics of the whole service. They have a separate lock, so that the node's event loop can
+     * read them without waiting for a pick.
      */
     public CallWindow window() {
         return window;

@@ -14,11 +14,11 @@ public final class Call<T> {
     private final T instance;
 
     final TrackedInstance record;
-    final CallWindow.Second startSecond;
+    final CallWindow.Period startSecond;
     final long startNanos;
     boolean hasEnded;
 
-    Call(Balancer<T> balancer, T instance, TrackedInstance record, CallWindow.Second startSecond, long startNanos) {
+    Call(Balancer<T> balancer, T instance, TrackedInstance record, CallWindow.Period startSecond, long startNanos) {
         this.balancer = balancer;
         this.instance = instance;
         this.record = record;

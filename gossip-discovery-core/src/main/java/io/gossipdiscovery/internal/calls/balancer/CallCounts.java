@@ -5,11 +5,11 @@ import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of some period. Each attempt counts as a call. Immutable.
+ * The call counters and latency histogram of a period of time. Each attempt counts as a call. Immutable.
  *
- * <p>An outcome counts in the period in which the call ends. A latency counts in the period in
- * which the call starts, so that calls that never end are visible too. Latencies form a histogram
- * whose bounds double from 2 ms to 32 s. Counts are fractional once a sample has been scaled.
+ * <p>An outcome counts in the period in which the call ends. A latency counts in the period in which the call starts,
+ * so that calls that never end are visible too. The bounds of the histogram double from 2 ms to 32 s. Counts can be
+ * fractional if they were extrapolated from a sample of the nodes.
  */
 public final class CallCounts {
 
@@ -23,7 +23,7 @@ public final class CallCounts {
         REDIRECTS,
         /** The client errors with status 404. They are counted only among served requests. */
         NOT_FOUND,
-        /** The calls that have not ended. The histogram has them with their latency so far. */
+        /** The calls that are still in progress. The histogram includes them with their elapsed time. */
         WAITING
     }
 
@@ -89,7 +89,9 @@ public final class CallCounts {
         return Math.round(get(Counter.WAITING));
     }
 
-    /** Returns the number of calls in the histogram. Streams and early cancellations are not. */
+    /**
+     * Returns the number of calls in the latency histogram, which excludes streams and calls that were cancelled early.
+     */
     public double timed() {
         return slowerThan(-1);
     }
@@ -103,7 +105,7 @@ public final class CallCounts {
         return sum;
     }
 
-    /** Returns the first bin whose bound a fraction of the calls, such as 0.95, has kept. */
+    /** Returns the index of the histogram bin that contains the given quantile, such as 0.95. */
     public int binOfQuantile(double fraction) {
         double allowed = (1 - fraction) * timed();
         int bin = 0;

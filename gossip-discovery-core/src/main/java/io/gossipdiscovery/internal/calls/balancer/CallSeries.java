@@ -7,14 +7,14 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The calls of the last 15 minutes in time buckets. Times are ages in seconds, because the clocks
- * of the nodes differ. Immutable.
+ * The calls of the last 15 minutes in time buckets. Times are given as ages in seconds, because the clocks of the nodes
+ * differ. Immutable.
  *
- * @param buckets the newest first. Those without calls are left out
- * @param lastErrors the consecutive errors with which the calls end. A circuit breaker stops the
- *     calls after a few of them, and the earlier calls in their bucket would hide them
+ * @param buckets the buckets that contain calls, newest first
+ * @param consecutiveErrors the number of most recent calls that have failed in a row. A circuit breaker opens after a few
+ *     errors, which would not stand out among the earlier successes in their bucket
  */
-public record CallSeries(List<Bucket> buckets, long lastErrors) {
+public record CallSeries(List<Bucket> buckets, long consecutiveErrors) {
 
     /** The age at which calls are forgotten. */
     public static final int SECONDS = 15 * 60;
@@ -22,7 +22,10 @@ public record CallSeries(List<Bucket> buckets, long lastErrors) {
     /** The length of the oldest buckets, and of a step in a chart. */
     public static final int STEP_SECONDS = 30;
 
-    /** No bucket spans this age, so that the figures of the last minute are exact. */
+    /**
+     * The age in seconds at which there is always a bucket boundary, so that the statistics of the last minute are
+     * exact.
+     */
     public static final int MINUTE = 60;
 
     public static final CallSeries EMPTY = new CallSeries(List.of(), 0);
@@ -31,10 +34,10 @@ public record CallSeries(List<Bucket> buckets, long lastErrors) {
     public record Bucket(int fromAge, int toAge, CallCounts counts) {}
 
     /**
-     * Returns whether a bucket begins at an age. Buckets get longer with their age.
+     * Returns whether there is a bucket boundary at the given age in seconds. Older buckets are wider.
      *
-     * @param phase an age at which a step begins. The asking node passes the time since its latest
-     *     half minute, so that the buckets stay in place from one request to the next
+     * @param phase the offset of the boundaries in seconds. The querying node passes the time since the last full or
+     *     half minute on its clock, so that successive queries get the same boundaries
      */
     static boolean isBoundary(int age, int phase) {
         int length = age < 10 ? 1 : age < 90 ? 5 : STEP_SECONDS;
@@ -64,13 +67,14 @@ public record CallSeries(List<Bucket> buckets, long lastErrors) {
             }
         }
         buckets.sort(Comparator.comparingInt(Bucket::fromAge));
-        // The last errors of a caller that has stopped earlier are not in the newest bucket.
-        long lastErrors = all.stream()
+        // Add up the consecutive errors only of those series that contribute to the newest bucket. The errors of the
+        // other series are older.
+        long consecutiveErrors = all.stream()
                 .map(seriesOf)
                 .filter(it -> !it.buckets.isEmpty() && it.idleSeconds() == buckets.get(0).fromAge)
-                .mapToLong(CallSeries::lastErrors)
+                .mapToLong(CallSeries::consecutiveErrors)
                 .sum();
-        return new CallSeries(buckets, lastErrors);
+        return new CallSeries(buckets, consecutiveErrors);
     }
 
     /** Adds up the buckets that begin at {@code fromAge} or later, and before {@code toAge}. */

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the calls to one service, or the requests that this process serves, for 15 minutes, and
- * does not judge them. It counts by the second, so that whoever asks can choose where the buckets
- * begin, and can add up those of many callers exactly. Thread-safe.
+ * A 15-minute sliding window of statistics, either for the calls to one service or for the requests that this process
+ * serves. Its resolution is one second, so that the windows of different nodes can be aligned to the same buckets and
+ * added up exactly. Thread-safe.
  */
 public final class CallWindow {
 
@@ -26,25 +26,25 @@ public final class CallWindow {
     private static final long IDLE_MILLIS = 30_000;
 
     /** The newest first. Seconds without calls are left out. */
-    private final Deque<Second> seconds = new ArrayDeque<>();
+    private final Deque<Period> seconds = new ArrayDeque<>();
 
     /** The same calls in steps of 30 seconds, for {@link #roughSeries}. */
-    private final Deque<Second> steps = new ArrayDeque<>();
+    private final Deque<Period> steps = new ArrayDeque<>();
 
-    private long lastErrors;
+    private long consecutiveErrors;
     private volatile @Nullable Long usedNanos;
     private volatile Symptom latestError = Symptom.ERROR;
     private volatile Consumer<Outcome> counter = any -> {};
 
-    /** The {@link CallCounts} of one second, or of the step that begins with it. */
-    public static final class Second {
+    /** The {@link CallCounts} of one second, or of a 30-second step. */
+    public static final class Period {
         private final long startNanos;
         private final int[] values = new int[CallCounts.SIZE];
 
-        /** The step that counts these calls too, or null if this is one. */
-        private final @Nullable Second step;
+        /** The 30-second step that contains this second, or null if this object is itself a step. */
+        private final @Nullable Period step;
 
-        private Second(long startNanos, @Nullable Second step) {
+        private Period(long startNanos, @Nullable Period step) {
             this.step = step;
             this.startNanos = startNanos;
         }
@@ -69,27 +69,26 @@ public final class CallWindow {
                 sum[i] += values[i];
             }
             int waiting = values[Counter.WAITING.ordinal()];
-            // A waiting call may have started at the very end of this second.
+            // Add running calls to the histogram with their minimum elapsed time, which is one second less than the age
+            // of this period.
             if (waiting > 0 && age > 1) {
                 sum[CallCounts.FIRST_BIN + CallCounts.binOf((age - 1) * SECOND_NANOS + 1)] += waiting;
             }
         }
     }
 
-    /** Counts a call as waiting, until the result is passed to {@link #stopTiming}. */
-    public synchronized Second startTiming(long nowNanos) {
-        Second start = current(nowNanos);
+    /**
+     * Records the start of a call. The call counts as in progress until the returned object is passed to
+     * {@link #stopTiming}.
+     */
+    public synchronized Period startTiming(long nowNanos) {
+        Period start = current(nowNanos);
         start.add(Counter.WAITING, 1);
         return start;
     }
 
-    /**
-     * Counts the latency of a call.
-     *
-     * @param durationNanos zero if the call has none, because it was a stream or was cancelled
-     *     early
-     */
-    public synchronized void stopTiming(Second start, long durationNanos) {
+    /** Stops counting a call as in progress, and records its latency in the period in which it started. */
+    public synchronized void stopTiming(Period start, long durationNanos) {
         start.add(Counter.WAITING, -1);
         if (durationNanos > 0) {
             start.add(CallCounts.FIRST_BIN + CallCounts.binOf(durationNanos), 1);
@@ -108,7 +107,7 @@ public final class CallWindow {
     }
 
     synchronized void add(Outcome outcome, long nowNanos) {
-        Second end = current(nowNanos);
+        Period end = current(nowNanos);
         end.add(Counter.CALLS, 1);
         switch (outcome) {
             case ERROR -> end.add(Counter.ERRORS, 1);
@@ -116,31 +115,31 @@ public final class CallWindow {
             case REDIRECT -> end.add(Counter.REDIRECTS, 1);
             default -> {}
         }
-        lastErrors = outcome == Outcome.ERROR ? lastErrors + 1 : 0;
+        consecutiveErrors = outcome == Outcome.ERROR ? consecutiveErrors + 1 : 0;
         counter.accept(outcome);
     }
 
     /**
-     * Also passes each further call to a counter, as {@code SUCCESS}, {@code REDIRECT}, {@code
-     * CLIENT_ERROR} or {@code ERROR}. The counter must not block.
+     * Sets a listener that receives the outcome of each subsequent call as {@code SUCCESS}, {@code REDIRECT},
+     * {@code CLIENT_ERROR} or {@code ERROR}. The listener must not block.
      */
-    public void setCounter(Consumer<Outcome> counter) {
+    public void setOutcomeListener(Consumer<Outcome> counter) {
         this.counter = counter;
     }
 
-    private Second current(long nowNanos) {
+    private Period current(long nowNanos) {
         markInUse(nowNanos);
-        Second step = newest(steps, CallSeries.STEP_SECONDS, null, nowNanos);
+        Period step = newest(steps, CallSeries.STEP_SECONDS, null, nowNanos);
         return newest(seconds, 1, step, nowNanos);
     }
 
     /**
-     * Returns the newest period, after starting another one if it has reached its length in
-     * seconds.
+     * Returns the current period. If the newest one is at least {@code length} seconds old, first starts a new period
+     * and drops the expired ones.
      */
-    private static Second newest(Deque<Second> periods, int length, @Nullable Second step, long nowNanos) {
+    private static Period newest(Deque<Period> periods, int length, @Nullable Period step, long nowNanos) {
         if (periods.isEmpty() || periods.getFirst().age(nowNanos) >= length) {
-            periods.addFirst(new Second(nowNanos, step));
+            periods.addFirst(new Period(nowNanos, step));
             while (periods.getLast().age(nowNanos) >= CallSeries.SECONDS) {
                 periods.removeLast();
             }
@@ -149,30 +148,31 @@ public final class CallWindow {
     }
 
     /**
-     * Returns the calls in buckets.
+     * Returns the call statistics in time buckets.
      *
-     * @param phase an age in seconds at which a bucket must begin
+     * @param phase aligns the buckets: a boundary lies this many seconds in the past
      */
     public synchronized CallSeries series(int phase, long nowNanos) {
         return series(seconds.iterator(), phase, nowNanos);
     }
 
     /**
-     * Like {@link #series}, but several times cheaper, because the ages of calls beyond two minutes
-     * may be up to a step too high. Such series cannot be added up exactly.
+     * Returns an approximation of {@link #series} that is several times cheaper to compute. Calls older than two
+     * minutes are read at a resolution of 30 seconds, and may appear up to that much older. Such series cannot be added
+     * up exactly.
      */
     public synchronized CallSeries roughSeries(int phase, long nowNanos) {
-        Predicate<Second> isRecent = step -> step.age(nowNanos) < 2 * CallSeries.MINUTE + CallSeries.STEP_SECONDS;
-        List<Second> periods = Stream.concat(
+        Predicate<Period> isRecent = step -> step.age(nowNanos) < 2 * CallSeries.MINUTE + CallSeries.STEP_SECONDS;
+        List<Period> periods = Stream.concat(
                         seconds.stream().takeWhile(it -> it.step != null && isRecent.test(it.step)),
                         steps.stream().dropWhile(isRecent))
                 .toList();
         return series(periods.iterator(), phase, nowNanos);
     }
 
-    private CallSeries series(Iterator<Second> older, int phase, long nowNanos) {
+    private CallSeries series(Iterator<Period> older, int phase, long nowNanos) {
         List<Bucket> buckets = new ArrayList<>();
-        Second next = older.hasNext() ? older.next() : null;
+        Period next = older.hasNext() ? older.next() : null;
         int from = 0;
         for (int to = 1; to <= CallSeries.SECONDS && next != null; to++) {
             if (CallSeries.isBoundary(to, phase)) {
@@ -188,7 +188,7 @@ public final class CallWindow {
                 from = to;
             }
         }
-        return new CallSeries(List.copyOf(buckets), lastErrors);
+        return new CallSeries(List.copyOf(buckets), consecutiveErrors);
     }
 
     /** Returns how the latest failed call has ended. */

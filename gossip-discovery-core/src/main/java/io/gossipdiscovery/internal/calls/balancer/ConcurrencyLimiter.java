@@ -44,8 +44,8 @@ final class ConcurrencyLimiter {
     private static final double MIN_LIMIT = -1;
 
     /**
-     * An instance must have had no room for this many of its call durations before its baseline is
-     * measured, so that a queue of extra calls can drain.
+     * How long an instance must have been closed to extra calls before its baseline is measured again, as a multiple of
+     * its average call duration. This lets queued extra calls drain first.
      */
     private static final int DRAIN_DURATIONS = 10;
 
@@ -65,8 +65,9 @@ final class ConcurrencyLimiter {
     private static final double TOO_QUICK_FACTOR = 0.25;
 
     /**
-     * To be too quick, an instance must also stay below this fraction of the usual geometric mean.
-     * Otherwise, a few very long calls, such as exports, would make all instances look too quick.
+     * An instance counts as suspiciously fast only if the geometric mean of its call durations is also below this
+     * fraction of that of its group. Otherwise, a few very long calls, such as file exports, would make all instances
+     * look suspiciously fast.
      */
     private static final double TYPICAL_FACTOR = 0.75;
 
@@ -76,7 +77,10 @@ final class ConcurrencyLimiter {
      */
     private static final int SPEEDUP_SUCCESSES = 40;
 
-    /** The approximate number of responses in the moving averages of the duration. */
+    /**
+     * The approximate number of responses that the exponentially weighted moving averages (EWMA) of the call duration
+     * cover.
+     */
     private static final int DURATION_WINDOW = 20;
 
     private final SiblingBaseline group;
@@ -87,7 +91,10 @@ final class ConcurrencyLimiter {
     private double limit = 2;
     private long hadRoomNanos;
 
-    /** The duration without extra calls. It applies while it is above the usual duration. */
+    /**
+     * The average call duration of this instance while it gets no extra calls. The higher of this value and the
+     * service's usual duration serves as the baseline.
+     */
     private double baselineNanos;
 
     private @Nullable Long overloadNanos;
@@ -128,7 +135,8 @@ final class ConcurrencyLimiter {
         if (target > 0) {
             int concurrency = running.size() + 1;
             double next = limit + STEP * concurrency * (1 - durationNanos / target);
-            // Nothing shows that the instance could handle far more than its actual load.
+            // Do not raise the limit above twice the current concurrency, because there is no evidence that the
+            // instance can handle more.
             double max = Math.max(limit, 2 * concurrency);
             limit = Math.max(MIN_LIMIT, Math.min(next, max));
         }
@@ -137,7 +145,10 @@ final class ConcurrencyLimiter {
         averageLog += (Math.log1p(durationNanos) - averageLog) / successes;
     }
 
-    /** The baseline rises only while there are no extra calls, but follows a recovery at once. */
+    /**
+     * Adjusts the baseline to the instance's average call duration. The baseline is lowered immediately, but is raised
+     * only after a period without extra calls or overload.
+     */
     private void adaptBaseline(long nowNanos) {
         baselineNanos = Math.min(baselineNanos, averageNanos);
         if (nowNanos - hadRoomNanos > DRAIN_DURATIONS * averageNanos && !wasOverloaded(nowNanos)) {
@@ -167,7 +178,7 @@ final class ConcurrencyLimiter {
     }
 
     /** Returns whether the instance has room for a call beyond its round robin share. */
-    boolean canTakeOver(long nowNanos) {
+    boolean acceptsRedirectedCall(long nowNanos) {
         boolean isTooQuick = successes > 0
                 && averageNanos < TOO_QUICK_FACTOR * group.usualNanos()
                 && isQuickerThanTypical()
@@ -184,8 +195,8 @@ final class ConcurrencyLimiter {
      * accepts the call unless it was recently overloaded, because its limit cannot rise again
      * without calls.
      */
-    boolean canStandIn(long nowNanos) {
-        return canTakeOver(nowNanos) || running.isEmpty() && !wasOverloaded(nowNanos);
+    boolean acceptsFailoverCall(long nowNanos) {
+        return acceptsRedirectedCall(nowNanos) || running.isEmpty() && !wasOverloaded(nowNanos);
     }
 
     /** Returns the average duration of the latest successful calls, or 0 if there was none. */

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  * Further checks detect when the instance is back, without risking a real call.
  */
 final class EjectionTracker {
-    /** This many siblings of an unreachable instance are checked too. */
+    /**
+     * The number of other instances with the same site and API version that are also checked when an instance turns out
+     * to be unreachable.
+     */
     private static final int CHECKED_SIBLINGS = 2;
 
     private final long maxNanos;
@@ -94,7 +97,7 @@ final class EjectionTracker {
      * Asks for checks of a few siblings of an unreachable instance, so that the outage of a whole
      * site is found by checks rather than by failing calls.
      */
-    void wantSiblings(CheckRequest failed, Collection<TrackedInstance> all) {
+    void requestSiblingChecks(CheckRequest failed, Collection<TrackedInstance> all) {
         all.stream()
                 .filter(it -> it.group == failed.record().group && !wanted.containsKey(it))
                 .limit(CHECKED_SIBLINGS)
@@ -113,8 +116,8 @@ final class EjectionTracker {
     }
 
     /**
-     * Records the result of a connection check of an ejected instance. Returns true if this is the
-     * first check to confirm that the caller cannot connect to the instance.
+     * Records the result of a connection check, which can eject an instance, or confirm or lift its ejection. Returns
+     * true if this is the first check to confirm that the caller cannot connect to the instance.
      */
     boolean checked(CheckRequest check, @Nullable ConnectionFailure failure, long startNanos, long nowNanos) {
         TrackedInstance record = check.record();

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * JVM does not get all calls at once. Each time the instance fails again, the recovery is slower.
  */
 final class HealthScore {
-    /** The failure rate is a moving average over about this many calls. */
+    /** The failure rate is an exponentially weighted moving average (EWMA) over about this many calls. */
     private static final double WINDOW = 10;
 
     /** Above this failure rate, an instance is failing. Seven failures in a row reach it. */
@@ -32,8 +32,8 @@ final class HealthScore {
     private static final double FIRST_VALUE = 0.05;
 
     /**
-     * The duration of the slow start after a recovery. It doubles each time the instance fails
-     * again.
+     * The initial duration of the slow start after a recovery. It doubles each time the instance fails again soon
+     * afterwards (exponential backoff).
      */
     private static final long FIRST_RAMP_NANOS = TimeUnit.SECONDS.toNanos(20);
 
@@ -77,8 +77,8 @@ final class HealthScore {
     }
 
     /**
-     * Returns whether the instance has recently failed or not served so many calls that it needs
-     * trial calls to show that it has recovered.
+     * Returns whether so many recent calls have failed, or got a redirect or a client error such as 404, that the
+     * instance needs trial calls to show that it has recovered.
      */
     boolean needsTrial() {
         return failureRate >= RECOVERED_RATE || unservedRate > MAX_EXTRA_UNSERVED_RATE;

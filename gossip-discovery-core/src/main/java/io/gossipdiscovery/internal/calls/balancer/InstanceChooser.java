@@ -18,9 +18,12 @@ import java.util.function.DoubleSupplier;
  */
 record InstanceChooser(DoubleSupplier random, boolean isAdaptive) {
     /** At most this many siblings are considered, which keeps the cost of a choice constant. */
-    private static final int MAX_ASKED = 5;
+    private static final int MAX_SAMPLED_SIBLINGS = 5;
 
-    /** A difference in {@linkplain OutlierDetector#suspicion suspicion} up to this is noise. */
+    /**
+     * The largest difference between the {@linkplain OutlierDetector#suspicion suspicion scores} of two instances that
+     * is ignored as noise.
+     */
     private static final double TOLERATED_SUSPICION = 1;
 
     <T> Member<T> choose(PriorityLevel<T> level, Collection<Target> tried, long nowNanos) {
@@ -33,7 +36,10 @@ record InstanceChooser(DoubleSupplier random, boolean isAdaptive) {
         return isAdaptive ? redirect(level, position, tried, nowNanos) : members.get(position);
     }
 
-    /** Returns the position of the next instance that was not tried, unless all were. */
+    /**
+     * Returns the index of the next instance in round robin order. Instances that this request has already tried are
+     * skipped, unless it has tried all of them.
+     */
     private static <T> int nextRoundRobin(List<Member<T>> members, Collection<Target> tried) {
         int first = Math.floorMod(members.get(0).record().roundRobinCounter++, members.size());
         for (int i = 0; i < members.size(); i++) {
@@ -60,22 +66,24 @@ record InstanceChooser(DoubleSupplier random, boolean isAdaptive) {
         double margin = TOLERATED_SUSPICION - Math.log(1 - random.getAsDouble());
         int siblings = members.size() - 1;
         int offset = randomBelow(siblings);
-        for (int i = 0; i < Math.min(MAX_ASKED, siblings); i++) {
-            offset = siblings > MAX_ASKED ? randomBelow(siblings) : (offset + 1) % siblings;
+        for (int i = 0; i < Math.min(MAX_SAMPLED_SIBLINGS, siblings); i++) {
+            offset = siblings > MAX_SAMPLED_SIBLINGS ? randomBelow(siblings) : (offset + 1) % siblings;
             Member<T> sibling = members.get((position + 1 + offset) % members.size());
             TrackedInstance other = sibling.record();
             double difference = suspicion - other.detector.suspicion(nowNanos);
             double weightRatio = level.weightOf(other) / level.weightOf(own);
-            // Between unequal weights, noise would distort the share of the lighter instance, so
-            // more evidence is needed.
+            // Require a larger difference if the weights are unequal, because redirects caused by noise would distort
+            // the share of the instance with the lower weight.
             boolean isBetter = difference > margin + Math.abs(Math.log(weightRatio));
-            // A lighter sibling has fewer running calls anyway.
+            // Skip siblings with a lower weight, which have fewer running calls even if they are no faster.
             boolean isLessBusy = hasBacklog
                     && weightRatio >= 1
                     && difference >= -TOLERATED_SUSPICION
                     && other.limiter.running(nowNanos) < own.limiter.running(nowNanos);
-            if ((isBetter || isLessBusy) && other.limiter.canTakeOver(nowNanos) && !tried.contains(other.target)) {
-                own.detector.passedOver();
+            if ((isBetter || isLessBusy)
+                    && other.limiter.acceptsRedirectedCall(nowNanos)
+                    && !tried.contains(other.target)) {
+                own.detector.callRedirected();
                 return sibling;
             }
         }

@@ -47,15 +47,16 @@ final class InstanceTable<T> {
     private final DoubleSupplier random;
 
     /**
-     * One record for each address of a candidate, and, until the next update, for each unlisted
-     * instance that the routing rules have returned. A record belongs to one process and one group:
-     * if either changes, it is replaced.
+     * The tracked instances by address. Addresses that the routing rules have returned but that are not candidates are
+     * included until the next update. An entry is replaced if its instance restarts or moves to another
+     * {@link SiblingBaseline}.
      */
     private final Map<Target, TrackedInstance> records = new LinkedHashMap<>();
 
     private final Map<List<?>, SiblingBaseline> groups = new HashMap<>();
 
-    // Both have exactly the latest candidates. Candidates with the same address share a record.
+    // This list and the following map contain exactly the candidates of the latest update. Candidates with the same
+    // address share one TrackedInstance.
     private final List<Member<T>> members = new ArrayList<>();
     private final Map<T, Member<T>> membersByInstance = new IdentityHashMap<>();
 
@@ -63,14 +64,14 @@ final class InstanceTable<T> {
     private final Map<CandidateSubset, Offered<T>> offers = new EnumMap<>(CandidateSubset.class);
 
     /**
-     * Caches the levels of the latest lists that the routing rules have made. With weights, these
-     * have thousands of entries.
+     * Caches the priority levels of the lists that the application's routing rules have most recently returned.
+     * Weighted load balancing repeats instances, so such a list can have thousands of entries.
      */
     private final List<Offered<T>> filtered = new CopyOnWriteArrayList<>();
 
     private @Nullable Long standbyCallNanos;
 
-    /** A cached offer. Its levels are reused if the routing rules leave the list unchanged. */
+    /** A list of instances together with its precomputed priority levels. */
     private record Offered<T>(List<T> instances, List<PriorityLevel<T>> levels) {}
 
     InstanceTable(Function<T, Target> targetOf, DoubleSupplier random, Duration ejectionTime) {
@@ -112,8 +113,9 @@ final class InstanceTable<T> {
     }
 
     /**
-     * Takes the record of a candidate out of {@code before} if the same process still runs at its
-     * address. Otherwise, returns a new one.
+     * Removes the candidate's record from {@code before} and returns it, so that its call statistics survive the
+     * update. Returns a new record instead if the address is new, or if its process, site or API version has changed.
+     * During a failover, a new or promoted instance begins a slow start.
      */
     private TrackedInstance carryOver(
             Map<Target, TrackedInstance> before, Target target, Candidate<T> latest, long nowNanos) {
@@ -124,7 +126,8 @@ final class InstanceTable<T> {
         boolean isNew = !before.remove(target, record);
         boolean isPromoted = latest.priority().compareTo(record.candidate.priority()) < 0;
         if ((isNew || isPromoted) && isFailingOver(nowNanos)) {
-            // Without a slow start, this instance would get all calls of the failover at once.
+            // Begin a slow start. Otherwise, all calls that are currently failing over could move to this instance at
+            // once.
             record.health.restart(nowNanos);
         }
         record.candidate = latest;
@@ -212,7 +215,7 @@ final class InstanceTable<T> {
     }
 
     /**
-     * Returns a list with the same objects whose levels are known, or else the given list. Any
+     * Returns a cached list that contains the same objects as the given one, or the given list if none is cached. Any
      * thread may call this.
      */
     List<T> intern(List<T> left) {
@@ -225,7 +228,8 @@ final class InstanceTable<T> {
     }
 
     /**
-     * Starts at the end, which makes Spring's lazy weighted list compute its entries in one step.
+     * Returns whether two lists contain identical objects in the same order. It iterates backwards, so that Spring's
+     * lazy weighted list computes all its entries in one step.
      */
     private static boolean hasSameObjects(List<?> a, List<?> b) {
         boolean isSame = a.size() == b.size();

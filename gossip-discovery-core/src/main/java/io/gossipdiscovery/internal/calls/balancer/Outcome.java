@@ -4,7 +4,7 @@ package io.gossipdiscovery.internal.calls.balancer;
 public enum Outcome {
     /** The instance has done the work, as with HTTP status 2xx. */
     SUCCESS,
-    /** The instance has answered with a status such as 302. It is balanced like a client error. */
+    /** The instance has answered with a status such as 302. Load balancing treats this like {@link #CLIENT_ERROR}. */
     REDIRECT,
     /**
      * The instance has answered with a status such as 404 or 429. An instance is penalized only if
@@ -18,8 +18,8 @@ public enum Outcome {
     TIMEOUT,
 
     /**
-     * The call was cancelled, probably by a time limiter. It counts as a {@link #TIMEOUT}, or as
-     * {@link #ABANDONED} if no response was due yet.
+     * The call was cancelled, probably by a time limiter. It counts as a {@link #TIMEOUT}, or as {@link #ABANDONED} if
+     * it ran for less than half the typical call duration.
      */
     CANCELLED,
     /**
@@ -51,7 +51,10 @@ public enum Outcome {
         return this == TIMEOUT || this == CANCELLED || this == ABANDONED;
     }
 
-    /** Returns whether the instance has answered without an error, but has not done the work. */
+    /**
+     * Returns whether the instance has answered with a redirect or a client error, which is neither a success nor a
+     * failure of the instance.
+     */
     boolean isUnserved() {
         return this == REDIRECT || this == CLIENT_ERROR;
     }

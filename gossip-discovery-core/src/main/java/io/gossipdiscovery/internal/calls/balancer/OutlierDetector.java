@@ -25,7 +25,7 @@ final class OutlierDetector {
     private static final double EXTRA_BAD_SHARE = 1 / 3.0;
 
     /** The approximate number of recent calls that an instance's statistics cover. */
-    private static final double MEMORY = 200;
+    private static final double WINDOW_CALLS = 200;
 
     /**
      * The fraction of failed or slow calls that is assumed for the other instances until real calls
@@ -83,18 +83,21 @@ final class OutlierDetector {
     private static final int OUTAGE_FAULTS = 7;
 
     /**
-     * The suspicion also falls by one for this many calls that have gone to a sibling instead. At
-     * high rates, a healthy instance often has a few bad calls in a row, and would otherwise lose
-     * much of its share. This does not apply to a proven outlier.
+     * The number of calls that must be redirected away from an instance to lower its suspicion score by one, in
+     * addition to the decay over time. At high call rates, a healthy instance often has a few bad calls in a row, and
+     * would otherwise lose much of its share. This does not apply to a confirmed outlier.
      */
     private static final double FADE_CALLS = 100;
 
-    /** Until its verdict, a suspected instance gets one call in this time from a busy caller. */
+    /**
+     * The interval between trial calls to an instance that has a high suspicion score but is not yet a confirmed
+     * outlier. Trial calls require a call rate of at least {@link #BUSY_CALLS}.
+     */
     private static final long TRIAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /**
-     * A caller is busy from this many calls in about ten seconds. Trials would cost a quieter one
-     * too large a part of its calls.
+     * The minimum number of calls in about ten seconds at which trial calls are made. At a lower rate, trials would put
+     * too large a fraction of the calls at risk.
      */
     private static final double BUSY_CALLS = 80;
 
@@ -121,14 +124,14 @@ final class OutlierDetector {
     }
 
     /**
-     * Returns whether the instance should keep a call despite the suspicion, which would otherwise
-     * starve it of the calls that prove its fault.
+     * Returns whether the instance should get a trial call despite its suspicion score. Without trials, it would get
+     * too few calls to be confirmed as an outlier.
      */
     boolean isTrialDue(long nowNanos) {
         return !isOutlier && nowNanos - suspicionNanos >= TRIAL_NANOS && group.recentCalls.at(nowNanos) >= BUSY_CALLS;
     }
 
-    void passedOver() {
+    void callRedirected() {
         if (!isOutlier) {
             suspicion -= 1 / FADE_CALLS;
         }
@@ -143,8 +146,8 @@ final class OutlierDetector {
         double siblingCalls = Math.max(0, group.calls - calls);
         // A failure is compared only with failures, so that it still stands out while a shared
         // database makes all calls slow.
-        double alike = isSuccess ? group.badCalls - badCalls : group.failedCalls - failedCalls;
-        double usualBadShare = (Math.max(0, alike) + PRIOR_BAD_SHARE) / (siblingCalls + 1);
+        double siblingBadCalls = isSuccess ? group.badCalls - badCalls : group.failedCalls - failedCalls;
+        double usualBadShare = (Math.max(0, siblingBadCalls) + PRIOR_BAD_SHARE) / (siblingCalls + 1);
 
         double before = suspicion(nowNanos);
         double limit = Math.max(before, isSuccess ? MAX_SUSPICION_IF_SLOW : MAX_SUSPICION);
@@ -183,13 +186,13 @@ final class OutlierDetector {
     }
 
     private void count(boolean isSuccess, boolean isBad, long nowNanos) {
-        // An outage of all instances says nothing about their usual failures, and would hide one
-        // that stays broken.
+        // Leave failures during an outage of all instances out of the long-term rates. They would inflate the baseline
+        // and hide an instance that keeps failing afterwards.
         if (isSuccess || group.faultsInARow < OUTAGE_FAULTS) {
             addToGroup(-1);
-            calls += 1 - calls / MEMORY;
-            badCalls += (isBad ? 1 : 0) - badCalls / MEMORY;
-            failedCalls += (isSuccess ? 0 : 1) - failedCalls / MEMORY;
+            calls += 1 - calls / WINDOW_CALLS;
+            badCalls += (isBad ? 1 : 0) - badCalls / WINDOW_CALLS;
+            failedCalls += (isSuccess ? 0 : 1) - failedCalls / WINDOW_CALLS;
             addToGroup(1);
         }
         recentCalls.increment(nowNanos);

@@ -18,8 +18,8 @@ import java.util.function.DoubleSupplier;
  */
 final class PriorityChooser {
     /**
-     * Steps of the golden ratio cover the range from 0 to 1 more evenly than random numbers, so
-     * even a few calls are split among the levels in the intended proportions.
+     * The increment of the golden ratio low-discrepancy sequence. It covers the range from 0 to 1 more evenly than
+     * random numbers, so even a few calls are split among the levels in the intended proportions.
      */
     private static final double GOLDEN_STEP = (Math.sqrt(5) - 1) / 2;
 
@@ -41,7 +41,10 @@ final class PriorityChooser {
         return choose(levels, steps - Math.floor(steps), tried, nowNanos);
     }
 
-    /** If the calls are split, {@code fraction}, from 0 to 1, decides which level gets this one. */
+    /**
+     * Chooses a priority level, and an instance within it. If traffic is split among several levels, {@code fraction},
+     * from 0 to 1, selects the level for this call.
+     */
     private <T> Member<T> choose(
             List<PriorityLevel<T>> levels, double fraction, Collection<Target> tried, long nowNanos) {
         PriorityLevel<T> first = levels.get(0);
@@ -60,7 +63,7 @@ final class PriorityChooser {
         PriorityLevel<T> own = drawn.isZone ? first : drawn;
         if (substitute != own) {
             Member<T> other = chooseIn(substitute, tried, nowNanos);
-            if (other.record().limiter.canStandIn(nowNanos)) {
+            if (other.record().limiter.acceptsFailoverCall(nowNanos)) {
                 return other;
             }
         }

@@ -60,7 +60,7 @@ final class PriorityLevel<T> {
                 .toList();
     }
 
-    /** Returns how often an instance is listed. */
+    /** Returns the weight of an instance, which is the number of times that it occurs in this level. */
     double weightOf(TrackedInstance record) {
         return weights.getOrDefault(record, 0);
     }

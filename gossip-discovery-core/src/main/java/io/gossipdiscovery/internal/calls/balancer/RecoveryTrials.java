@@ -78,8 +78,8 @@ final class RecoveryTrials {
     }
 
     /**
-     * Chooses one of the failing instances in the list for a trial call, or returns null if none is
-     * failing.
+     * Starts a trial call and returns its instance, or null if none in the list {@linkplain HealthScore#needsTrial
+     * needs a trial}. Chooses {@link #latest} again if it still needs one, and otherwise chooses at random.
      */
     private <T> @Nullable Member<T> startAmong(List<Member<T>> members, long nowNanos) {
         List<Member<T>> failing =

@@ -22,7 +22,10 @@ final class Reporter {
     /** After this time without a call, the statistics are too old to be shown. */
     private static final long STALE_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
-    /** Events are taken after each call. While this queue is empty, that needs no lock. */
+    /**
+     * The events that have not been logged yet. The queue is polled after each call, which takes no lock while it is
+     * empty.
+     */
     final Queue<BalancerEvent> events = new LinkedBlockingQueue<>(MAX_EVENTS);
 
     private final InstanceTable<?> instances;
@@ -94,7 +97,8 @@ final class Reporter {
         Map<String, Double> sites = new LinkedHashMap<>();
         shares.forEach((it, share) -> sites.merge(it.candidate.site(), share, Double::sum));
         sites.remove("");
-        // The application's routing rules may keep the calls with failing local instances.
+        // Report no failover if calls are in fact still going to a failing local instance, as the application's routing
+        // rules may require.
         if (sites.isEmpty() || failoverSite.isEmpty() && calledWhileFailing != null && !calledWhileFailing.isGone) {
             return Optional.empty();
         }

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class SiblingBaseline {
     /**
-     * The approximate time window of the moving average of call durations, {@link #usualNanos()}.
+     * The time constant of the exponentially weighted moving average (EWMA) of call durations, {@link #usualNanos()}.
      */
     private static final double USUAL_OVER_NANOS = TimeUnit.MINUTES.toNanos(10);
 

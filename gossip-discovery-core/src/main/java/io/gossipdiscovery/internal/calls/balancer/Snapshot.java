@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The state of a {@link Balancer} at one moment, for the page, the endpoint and the meters.
+ * The state of a {@link Balancer} at one moment, for the cluster page, the actuator endpoint and the metrics.
  * Immutable.
  *
  * @param called the instances of the priority levels that get calls

@@ -13,7 +13,7 @@ public enum Symptom {
         this.text = text;
     }
 
-    /** Returns what such calls did, as the end of a sentence. */
+    /** Returns a phrase that describes the failure in a message, such as "timed out". */
     public String text() {
         return text;
     }

@@ -86,7 +86,7 @@ final class TrackedInstance {
         this.group = group;
         this.limiter = new ConcurrencyLimiter(group);
         this.detector = new OutlierDetector(group);
-        // Applications that start together should not all call the same instance first.
+        // Start at a random position, so that applications that start together do not all call the same instance first.
         roundRobinCounter = (int) (random.getAsDouble() * Short.MAX_VALUE);
     }
 
@@ -115,7 +115,8 @@ final class TrackedInstance {
         unservedBits = (unservedBits << 1 | (outcome.isUnserved() ? 1 : 0)) & mask;
         slowBits = (slowBits << 1 | (isSlow ? 1 : 0)) & mask;
         shownCalls = Math.min(shownCalls + 1, SHOWN_CALLS);
-        // While an outlier recovers, it keeps the reason of its last bad call.
+        // Update an outlier's reported fault only after a bad call, so that it does not change while the instance
+        // recovers.
         if (!detector.isOutlier()) {
             outlierFault = null;
         } else if (outlierFault == null || !isSuccess || isSlow) {
@@ -133,7 +134,10 @@ final class TrackedInstance {
                 : InstanceFault.SLOW_OUTLIER;
     }
 
-    /** Reads only volatile fields, so any thread may call it. */
+    /**
+     * Returns why the instance is avoided, or empty if it has no confirmed ejection and is not an outlier. Any thread
+     * may call this.
+     */
     Optional<InstanceFault> fault() {
         Ejection ejected = ejection;
         if (ejected != null && isEjectionConfirmed) {

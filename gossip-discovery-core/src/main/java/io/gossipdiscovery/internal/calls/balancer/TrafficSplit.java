@@ -84,11 +84,12 @@ final class TrafficSplit {
         if (shares[from] <= healthy) {
             return;
         }
-        double alike = Math.max(HealthScore.RECOVERED_RATE, levels.get(from).failureRate() - CLEAR_DIFFERENCE);
+        double maxFailureRate =
+                Math.max(HealthScore.RECOVERED_RATE, levels.get(from).failureRate() - CLEAR_DIFFERENCE);
         for (int to = 0; to < shares.length && shares[from] > healthy; to++) {
             PriorityLevel<?> level = levels.get(to);
             if (level.priority() != Priority.LAST_RESORT
-                    && level.failureRate() < alike
+                    && level.failureRate() < maxFailureRate
                     && !level.servesLessThan(levels.get(from))) {
                 double spare = Math.max(0, level.health(nowNanos) - shares[to]);
                 double kept = Math.max(healthy, shares[from] - spare);

@@ -61,7 +61,7 @@ final class AnomalyDetector {
         Threshold threshold = new Threshold(metric, series, scaled);
         List<BadCallRate> buckets = threshold.ratesOf(series, scaled);
         if (metric == Metric.ERRORS) {
-            splitOffLastErrors(buckets, series.lastErrors());
+            splitOffLastErrors(buckets, series.consecutiveErrors());
         }
         return new AnomalyDetector(threshold, scaled, buckets).detect();
     }
@@ -95,8 +95,8 @@ final class AnomalyDetector {
      * Gives the errors with which the calls end a bucket of their own. A circuit breaker allows
      * only a few, and the earlier calls in their bucket would hide them.
      */
-    private static void splitOffLastErrors(List<BadCallRate> buckets, long lastErrors) {
-        long left = lastErrors;
+    private static void splitOffLastErrors(List<BadCallRate> buckets, long consecutiveErrors) {
+        long left = consecutiveErrors;
         for (int i = 0; i < buckets.size() && left > 0 && buckets.get(i).bad() > 0; i++) {
             BadCallRate it = buckets.get(i);
             if (it.bad() < it.calls()) {

@@ -68,7 +68,7 @@ public final class Diagnoser {
     private final List<Member> members;
     private final Catalog catalog;
     private final Observations seen;
-    private final Router router = Router.create().inBackground();
+    private final Router router = Router.create().withoutRecordingLookups();
     private final Map<String, List<TerminatedInstance>> terminated;
     private final Set<String> services = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 

@@ -164,7 +164,7 @@ public record CallReport(
                     : series.buckets().get(i);
             buckets.add(bucket(codec, it, i == 0 ? 0 : buckets.get(i - 1).toAge()));
         }
-        return new CallSeries(buckets, codec.varint(series.lastErrors(), MAX_NUMBER));
+        return new CallSeries(buckets, codec.varint(series.consecutiveErrors(), MAX_NUMBER));
     }
 
     private static Bucket bucket(Codec codec, Bucket bucket, int previousAge) {

@@ -25,7 +25,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The values of one member's valid records, which follow the member's metadata as it changes. */
+/**
+ * Caches the decoded values of one member's valid records, and updates them incrementally when the member's metadata
+ * changes.
+ */
 final class DecodedRecords {
     private static final Comparator<ExternalInstance> EXTERNAL_ORDER =
             Comparator.comparing(ExternalInstance::key, ExternalInstance.ORDER);
@@ -93,7 +96,8 @@ final class DecodedRecords {
     private static @Nullable Object read(
             MetadataRecord record, InstanceHostValidator validator, Consumer<String> dropped) {
         Optional<Object> value = RecordCodec.decode(record, dropped);
-        // This node has checked its own instances when they were registered.
+        // Validate only records from other nodes. This node's own records, which have a source object, were validated
+        // at registration.
         Optional<String> problem = value.filter(it -> record.source() == null)
                 .flatMap(RecordCodec::registeredInstance)
                 .flatMap(validator::problem);

@@ -58,8 +58,8 @@ public final class MemberDecoder implements SwimListener, Listeners {
     }
 
     /**
-     * Passes on the problems that this node announces for the transports, each with its text, or
-     * without one if it does not apply.
+     * Translates a transport fault into the problems {@code UDP_BLOCKED} and {@code TCP_BLOCKED}. The callback is
+     * invoked once for each, with a description if the problem applies, and otherwise with an empty value.
      */
     public void describe(@Nullable TransportFault fault, BiConsumer<ProblemKind, Optional<String>> announce) {
         announce.accept(

@@ -40,7 +40,7 @@ public final class RecordCodec implements RecordHints {
     /** The node's labels. There is one such record, or none if the node has no labels. */
     static final int LABELS = 0;
 
-    /** An instance that the node runs itself. The numbers follow the order of registration. */
+    /** An instance that the node runs itself. Records of this kind are numbered in the order of registration. */
     static final int INSTANCE = 1;
 
     static final int EXTERNAL_INSTANCE = 2;
@@ -58,7 +58,7 @@ public final class RecordCodec implements RecordHints {
     public static final SiteLink ANY_LINK =
             new SiteLink("a", "b", 0, SiteLink.State.DISCONNECTED, Instant.EPOCH, Duration.ZERO, "");
 
-    /** The value of a {@link #LABELS} record, which has names and values up to its end. */
+    /** The value of a {@link #LABELS} record, which is encoded as a sequence of name-value pairs without a count. */
     record Labels(SortedMap<String, String> entries) {
         void write(Codec out) {
             entries.forEach((name, value) -> {

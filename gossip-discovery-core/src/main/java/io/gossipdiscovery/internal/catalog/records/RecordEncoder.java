@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordEncoder {
     /**
-     * The bytes that the key and the length of a record count against {@link Limits#OWN_BYTES}. A
-     * fixed number makes the check independent of earlier registrations.
+     * The assumed size of a record's key and length prefix when checking {@link Limits#OWN_BYTES}. The actual size of a
+     * key depends on earlier registrations, which should not affect that check.
      */
     private static final int FRAME_BYTES = 8;
 

@@ -138,7 +138,8 @@ public final class SubscriberQueue implements EventQueue {
             Thread.currentThread().interrupt();
         }
         if (!queue.isEmpty() && !subscribers.isEmpty()) {
-            log.warn("This application stops listening before it has handled all events that it has received");
+            log.warn(
+                    "An event queue was closed before its subscribers had handled all received events. The remaining events are dropped");
         }
         subscribers.clear();
         lossListeners.clear();

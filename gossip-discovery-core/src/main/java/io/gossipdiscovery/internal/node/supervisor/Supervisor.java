@@ -17,9 +17,8 @@ import org.slf4j.Logger;
  */
 public final class Supervisor {
     /**
-     * Time between two checks of whether the event loop is stuck, and between two attempts to start
-     * the threads that wait. A fatal error wakes the supervisor immediately, regardless of this
-     * interval.
+     * The interval at which the supervisor checks whether the event loop is stuck, and retries starting threads that
+     * the JVM could not create. A fatal error wakes the supervisor immediately, regardless of this interval.
      */
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -153,10 +152,10 @@ public final class Supervisor {
         overdueNanos = dueNanos;
         if (overdueChecks == CHECKS_UNTIL_STUCK) {
             log.error(
-                    "This node has made no progress for 10 s. It learns of no changes, and other nodes treat it as suspect",
+                    "The event loop of this node has been stuck for 10 s. The node receives no updates, and other nodes treat it as suspect",
                     BackgroundLog.stackOf(runtime.eventLoop().stackTrace().toArray(StackTraceElement[]::new)));
         } else if (wasStuck && overdueChecks < CHECKS_UNTIL_STUCK) {
-            log.info("This node makes progress again");
+            log.info("The event loop of this node is no longer stuck");
         }
     }
 
@@ -170,7 +169,7 @@ public final class Supervisor {
         }
         failed.transport().close();
         if (!failed.eventLoop().closeAfterFailure()) {
-            throw new IllegalStateException("Its old thread does not end");
+            throw new IllegalStateException("The thread of the failed event loop has not terminated");
         }
         if (!hasLoggedFailure && !isRenewal) {
             log.error(

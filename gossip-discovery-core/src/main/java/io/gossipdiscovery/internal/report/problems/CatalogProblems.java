@@ -36,7 +36,7 @@ public final class CatalogProblems {
             .thenComparing(Problem::kind)
             .thenComparing(Problem::subject);
 
-    private static final Router ROUTER = Router.create().inBackground();
+    private static final Router ROUTER = Router.create().withoutRecordingLookups();
 
     private CatalogProblems() {}
 

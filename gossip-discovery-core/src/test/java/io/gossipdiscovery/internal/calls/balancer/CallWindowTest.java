@@ -12,7 +12,7 @@ class CallWindowTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0.02, 1, 20})
-    void theRoughSeriesHasTheSameCallsAndTheSameLastMinutes(double perSecond) {
+    void theRoughSeriesMatchesTheExactOneInTotalAndForTheLastTwoMinutes(double perSecond) {
         Random random = new Random(1);
         CallWindow window = new CallWindow();
         long end = Duration.ofMinutes(14).toNanos();

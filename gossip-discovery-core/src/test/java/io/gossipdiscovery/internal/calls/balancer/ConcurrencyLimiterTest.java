@@ -23,7 +23,7 @@ class ConcurrencyLimiterTest {
     }
 
     @Test
-    void anInstanceThatStaysSlowWithoutExtraCallsHasRoomAgain() {
+    void anInstanceThatStaysSlowWithoutExtraCallsAcceptsThemAgain() {
         respondUntilThereIsNoRoom(30);
         respond(20, SUCCESS, 30);
 
@@ -47,7 +47,7 @@ class ConcurrencyLimiterTest {
     }
 
     @Test
-    void timeoutsTakeBackTheRoomThatAHigherBaselineHasGiven() {
+    void timeoutsResetARaisedBaselineAndStopExtraCalls() {
         respond(200, SUCCESS, 30);
         respond(2, Outcome.TIMEOUT, 100);
 
@@ -56,7 +56,7 @@ class ConcurrencyLimiterTest {
 
     @ParameterizedTest
     @CsvSource({"CLIENT_ERROR, 20", "ERROR, 20", "TIMEOUT, 1000", "ABANDONED, 20"})
-    void failuresThatDoNotPointToTheLoadLeaveTheRoom(Outcome outcome, int millis) {
+    void failuresUnrelatedToLoadDoNotStopExtraCalls(Outcome outcome, int millis) {
         assertThat(respond(20, outcome, millis)).containsOnly(true);
     }
 
@@ -73,7 +73,7 @@ class ConcurrencyLimiterTest {
             Call<String> call = stock.pick();
             stock.pass(Duration.ofMillis(millis));
             call.end(outcome, stock.now);
-            hasRoom.add(call.record.limiter.canTakeOver(stock.now));
+            hasRoom.add(call.record.limiter.acceptsRedirectedCall(stock.now));
         }
         return hasRoom;
     }

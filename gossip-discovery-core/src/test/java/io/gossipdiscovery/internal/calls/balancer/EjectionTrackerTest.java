@@ -126,7 +126,7 @@ class EjectionTrackerTest {
     }
 
     @Test
-    void afterAFaultOfTheCallerTheFirstInstanceThatAnswersDoesNotGetAllCalls() {
+    void oneResponseAfterADnsFailureReadmitsAllInstancesExceptThoseThatRefused() {
         stock.failToConnect(UNKNOWN_HOST, "a", "b");
         stock.failToConnect(REFUSED, "c");
 
@@ -136,7 +136,7 @@ class EjectionTrackerTest {
     }
 
     @Test
-    void anEjectionEndsAfterItsLongestTime() {
+    void anEjectionExpiresAfterTheEjectionTime() {
         stock.failToConnect(REFUSED, "a");
 
         stock.pass(Balancer.DEFAULT_EJECTION_TIME.minusNanos(1));

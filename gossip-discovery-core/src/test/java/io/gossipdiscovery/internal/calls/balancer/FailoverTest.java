@@ -96,7 +96,7 @@ class FailoverTest {
     }
 
     @Test
-    void callsLeaveWhenTheLastLocalInstanceRefusesAndReturnWhenItConnects() {
+    void callsFailOverWhenTheLastLocalInstanceIsEjectedAndFailBackAfterACheck() {
         linkBoth(LINKED, LINKED);
         eu.run(LOCAL_NODE, local(1));
 
@@ -123,7 +123,7 @@ class FailoverTest {
     }
 
     @Test
-    void aRemoteInstanceReturnsAfterACheckAndNotByACallThatMayFail() {
+    void anEjectedRemoteInstanceGetsNoCallsUntilACheckSucceeds() {
         linkBoth(LINKED, LINKED);
         refuse("us");
 
@@ -136,7 +136,7 @@ class FailoverTest {
     }
 
     @Test
-    void aCallerExplainsThatErrorsHaveMovedItsCalls() {
+    void theSelectionShowsAFailoverThatErrorsHaveCaused() {
         linkBoth(LINKED, LINKED);
         eu.run(LOCAL_NODE, local(1));
 

@@ -62,7 +62,7 @@ class InstanceChooserTest {
     }
 
     @Test
-    void anInstanceWithABacklogHandsItsTurnOverForTenSecondsAtMost() {
+    void anInstanceWithAHangingCallIsSkippedForAtMostTenSeconds() {
         stock.call(30);
         stock.balancer.start("a", stock.now);
         stock.pass(ofSeconds(1));
@@ -75,7 +75,7 @@ class InstanceChooserTest {
     }
 
     @Test
-    void aFailingInstanceKeepsItsTurnIfItsSiblingsHaveNoRoom() {
+    void aFailingInstanceKeepsItsShareIfTheOthersHaveNoSpareCapacity() {
         stock.answer(ERROR, "a");
         stock.call(300);
 
@@ -86,7 +86,7 @@ class InstanceChooserTest {
     }
 
     @Test
-    void aSuspiciouslyQuickInstanceGetsOnlyItsOwnTurns() {
+    void aSuspiciouslyFastInstanceGetsOnlyItsRoundRobinShare() {
         stock.call(300);
         stock.answerAtOnce("b");
         stock.call(150);
@@ -96,7 +96,7 @@ class InstanceChooserTest {
     }
 
     @Test
-    void instancesThatRecoverTogetherAreNotTooQuick() {
+    void instancesThatSpeedUpTogetherStillGetRedirectedCalls() {
         stock.answerAfter(ofSeconds(1), "a", "b", "c");
         stock.call(300);
         stock.answerAfter(BalancerFixture.CALL_TIME, "a", "b", "c");
@@ -107,7 +107,7 @@ class InstanceChooserTest {
     }
 
     @Test
-    void anInstanceThatBecomesQuickAloneGetsOnlyItsOwnTurnsAfterASlowPeriod() {
+    void anInstanceThatSpeedsUpAloneGetsOnlyItsRoundRobinShare() {
         stock.call(300);
         stock.answerAfter(ofSeconds(1), "a", "b", "c");
         stock.call(300);

@@ -21,7 +21,7 @@ class InstanceTableTest {
     private final BalancerFixture stock = new BalancerFixture();
 
     @Test
-    void eachOfferIsWiderThanTheOneBefore() {
+    void onlyTheSubsetAllIncludesEjectedAndLowerPriorityInstances() {
         stock.list(healthy("a"), healthy("b"), standby("us"), lastResort("unconfirmed"));
         stock.failToConnect(REFUSED, "b");
 
@@ -30,7 +30,7 @@ class InstanceTableTest {
     }
 
     @Test
-    void anOfferIsTheSameObjectUntilItChanges() {
+    void theInstanceListIsTheSameObjectUntilItChanges() {
         stock.list(healthy("a"), healthy("b"));
         List<String> before = stock.offer(CandidateSubset.PREFERRED);
 
@@ -84,7 +84,7 @@ class InstanceTableTest {
 
     @ParameterizedTest
     @CsvSource({"0, 1", Balancer.FALLBACK_RANK + ", 0"})
-    void aLastResortIsASiblingButTheFallbackIsNot(int rank, int outliers) {
+    void outlierDetectionComparesWithALastResortButNotWithTheFallback(int rank, int outliers) {
         Balancer<String> calls = new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
         Candidate<String> pod = Candidate.of("pod", Priority.HEALTHY);
         calls.update(List.of(pod, pod.withInstance("other").withPriority(Priority.LAST_RESORT, rank)), 0);

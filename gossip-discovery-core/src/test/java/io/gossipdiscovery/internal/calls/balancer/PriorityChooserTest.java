@@ -73,7 +73,7 @@ class PriorityChooserTest {
     }
 
     @Test
-    void aFailingStandbyIsLeftForTheNextOneAndFinallyForALastResort() {
+    void callsFailOverToTheNextStandbyAndFinallyToALastResort() {
         stock.answer(ERROR, "eu", "us");
         assertThat(share(stock.call(1000), "ap")).isGreaterThan(0.97);
 
@@ -82,7 +82,7 @@ class PriorityChooserTest {
     }
 
     @Test
-    void aLargeSiteIsLeftAfterAboutOneFailureOfEachInstance() {
+    void callsFailOverFromALargeSiteAfterAboutOneFailurePerInstance() {
         List<String> all = new ArrayList<>(List.of(hosts("us", 30)));
         all.add("ap");
         stock.balancer.update(all.stream().map(BalancerFixture::standby).toList(), stock.now);
@@ -92,7 +92,7 @@ class PriorityChooserTest {
     }
 
     @Test
-    void aStandbyThatOnlyDeclinesDoesNotKeepTheCallsUntilItDoesTheWork() {
+    void aStandbyThatReturnsOnly4xxGetsFewCallsUntilItRecovers() {
         stock.list(healthy("eu"), standby("us"));
         stock.call(100);
         stock.answer(ERROR, "eu");
@@ -144,7 +144,7 @@ class PriorityChooserTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 30})
-    void callsReturnOverTwentySeconds(int instances) {
+    void callsFailBackWithASlowStartOfTwentySeconds(int instances) {
         stock.list(standby("us"));
         stock.call(100);
         List<Candidate<String>> all = new ArrayList<>(List.of(standby("us")));
@@ -158,7 +158,7 @@ class PriorityChooserTest {
     }
 
     @Test
-    void callsReturnMoreSlowlyAfterEachRelapse() {
+    void theSlowStartDoublesAfterEachRepeatedFailure() {
         for (int seconds : new int[] {20, 40, 80}) {
             stock.answer(ERROR, "eu");
             stock.call(100);

@@ -17,7 +17,7 @@ class ReporterTest {
     private final BalancerFixture stock = new BalancerFixture();
 
     @Test
-    void anInstanceThatKeepsFailingIsNamedWithTheEvidenceUntilItHeals() {
+    void anInstanceThatKeepsFailingIsReportedAsAnOutlierUntilItRecovers() {
         stock.list(healthy("a"), healthy("b"));
         stock.answer(ERROR, "a");
         stock.callFor(ofMinutes(3));
@@ -34,7 +34,7 @@ class ReporterTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 20})
-    void nobodyIsAccusedIfAllInstancesFailTogether(int count) {
+    void noOutlierIsReportedIfAllInstancesFailTogether(int count) {
         String[] all = hosts("eu", count);
         stock.balancer.update(Stream.of(all).map(BalancerFixture::healthy).toList(), stock.now);
         stock.callFor(ofMinutes(1));

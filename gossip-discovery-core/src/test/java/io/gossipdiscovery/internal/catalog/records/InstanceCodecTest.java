@@ -75,7 +75,7 @@ class InstanceCodecTest {
     }
 
     @Test
-    void aListThatIsCutOrTooLongKeepsItsBeginning() {
+    void theFirstInstancesOfATruncatedOrOversizedListAreDecoded() {
         byte[] good = InstanceCodec.encode(BARE);
 
         assertThat(decode(good, Arrays.copyOf(good, 5))).hasSize(1);

@@ -45,7 +45,7 @@ class LinkRecordTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\ud83d\ude00", "\ud83d"})
-    void allLinksFitBesideAllImportsWhateverTheirProblem(String piece) {
+    void theMetadataFitsAllLinksAndExternalInstancesEvenWithLongProblemTexts(String piece) {
         List<ExternalInstance> external = IntStream.range(1000, 1000 + Limits.EXTERNAL_INSTANCES)
                 .mapToObj(i -> new ExternalInstance(
                         Instance.of("orders", "" + i, "host", 80), ExternalState.ELSEWHERE, 1, false))

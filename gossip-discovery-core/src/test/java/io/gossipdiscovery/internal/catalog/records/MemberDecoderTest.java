@@ -68,7 +68,7 @@ class MemberDecoderTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3})
-    void instancesArriveInTheirOrderWhateverCameBefore(long seed) {
+    void theOrderOfInstancesIsPreservedAfterAnySequenceOfChanges(long seed) {
         Random random = new Random(seed);
         List<String> ids = new ArrayList<>(List.of("a", "b", "c", "d", "e", "f"));
         for (int i = 0; i < 200; i++) {
@@ -92,7 +92,7 @@ class MemberDecoderTest {
     }
 
     @Test
-    void anInvalidRecordCostsOnlyItselfButIsPartOfTheHash() {
+    void anInvalidRecordIsSkippedButStillIncludedInTheViewHash() {
         MetadataRecord valid = record(RecordCodec.INSTANCE, 1, own("a"));
         receive(node, garbage(RecordCodec.INSTANCE, 1), valid, garbage(RecordCodec.LINK, 1));
 

@@ -1,11 +1,11 @@
 package io.gossipdiscovery.internal.node.supervisor;
 
+import static io.gossipdiscovery.internal.common.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.swim.Swim;
-import io.gossipdiscovery.internal.transport.Await;
 import io.gossipdiscovery.internal.transport.Counters;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.ProtocolDriver;
@@ -47,13 +47,13 @@ class SupervisorTest implements Supervisor.Owner, ProtocolDriver.Owner {
         assertThat(supervisor.failure()).isEmpty();
 
         supervisor.command((swim, now) -> release.join());
-        Await.until("it counts as stuck", () -> {
+        await("it counts as stuck").until(() -> {
             supervisor.checkProgress();
             return supervisor.failure().isPresent();
         });
 
         release.complete(null);
-        Await.until("it works again", () -> {
+        await("it works again").until(() -> {
             supervisor.checkProgress();
             return supervisor.failure().isEmpty();
         });

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.internal.report.history.NodeActivity.Minute;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult.ReplyPath;
 import io.gossipdiscovery.model.NodeId;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -32,8 +33,13 @@ class MinuteStatisticsTest {
         pass(1);
         minutes.probeEnded(reply(PEER, ReplyPath.UDP, 1, 4));
         bytes = 1300;
-        assertThat(minutes.list())
-                .containsExactly(new Minute(3, 2000, 6, 2, 1, 1000), new Minute(1, 4000, 1, 0, 0, 300));
+        List<Minute> both = minutes.list();
+        assertThat(both).extracting(Minute::localHealth).containsExactly(3, 1);
+        assertThat(both).extracting(Minute::roundTripMicros).containsExactly(2000, 4000);
+        assertThat(both).extracting(Minute::probes).containsExactly(6, 1);
+        assertThat(both).extracting(Minute::retried).containsExactly(2, 0);
+        assertThat(both).extracting(Minute::failed).containsExactly(1, 0);
+        assertThat(both).extracting(Minute::bytes).containsExactly(1000L, 300L);
     }
 
     @Test

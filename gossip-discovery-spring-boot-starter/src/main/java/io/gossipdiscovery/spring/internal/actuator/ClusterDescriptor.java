@@ -186,7 +186,7 @@ public record ClusterDescriptor(
      * @param millis the average duration of recent successful calls, or null if there were none
      * @param running the number of calls in progress
      * @param ended the number of recently completed calls in the sample, at most 20
-     * @param failed how many calls in the sample failed. A status such as 404 is not a failure
+     * @param errors how many calls in the sample failed. A status such as 404 is not a failure
      * @param state whether the instance performs significantly worse than the others
      * @param why a human-readable reason for the state, or null if it is NORMAL
      */

@@ -1,9 +1,7 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.calls.diagnosis.Diagnosis;
-import io.gossipdiscovery.internal.calls.metrics.CallGraph;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.answers.PrometheusTargets;
@@ -11,7 +9,6 @@ import io.gossipdiscovery.internal.report.answers.SettingsComparison;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EventDescriptor;
-import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
 import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
@@ -115,9 +112,8 @@ public final class GossipEndpoint {
 
     private ClusterDescriptor report(
             RunningNode running, @Nullable String lastVersion, boolean comparesSettings, boolean asksForCalls) {
-        Diagnosis found = asksForCalls ? running.diagnostics().diagnose() : null;
-        List<Problem> diagnosis = found == null ? null : found.problems();
-        CallGraph graph = found == null ? null : found.callGraph();
+        Diagnosis diagnosis = asksForCalls ? running.diagnostics().diagnose() : null;
+
         SettingsComparison settings =
                 comparesSettings ? running.diagnostics().compareSettings().orElse(null) : null;
         // Read the change counter before the data. In the opposite order, a client could get old
@@ -127,34 +123,24 @@ public final class GossipEndpoint {
                 + running.diagnostics().changes();
         ClusterDescriber describer = describer(running);
         String version = changes + "-" + describer.version();
-        Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
-        SelfDescriptor self = SelfDescriptor.of(running);
-        String cluster = node.cluster();
-        List<Problem> problems = running.diagnostics().problems();
-        List<FiguresDescriptor> calls = describer.figures();
-        if (version.equals(lastVersion)) {
-            return new ClusterDescriptor(
-                    now, version, cluster, self, problems, null, null, null, null, null, null, calls, settings,
-                    diagnosis, graph);
-        }
-
-        Map<String, List<InstanceDescriptor>> services = describer.services();
+        boolean hasChanged = !version.equals(lastVersion);
+        Map<String, List<InstanceDescriptor>> services = hasChanged ? describer.services() : null;
         return new ClusterDescriptor(
-                now,
+                Instant.ofEpochMilli(System.currentTimeMillis()),
                 version,
-                cluster,
-                self,
-                problems,
-                describer.members(),
+                node.cluster(),
+                SelfDescriptor.of(running),
+                running.diagnostics().problems(),
+                hasChanged ? describer.members() : null,
                 services,
-                new ServiceDescriber(describer, services).absent(),
-                describer.sites(),
-                EventDescriptor.listOf(running.diagnostics().history()),
-                running.diagnostics().counters(),
-                calls,
+                services != null ? new ServiceDescriber(describer, services).absent() : null,
+                hasChanged ? describer.sites() : null,
+                hasChanged ? EventDescriptor.listOf(running.diagnostics().history()) : null,
+                hasChanged ? running.diagnostics().counters() : null,
+                describer.figures(),
                 settings,
-                diagnosis,
-                graph);
+                diagnosis != null ? diagnosis.problems() : null,
+                diagnosis != null ? diagnosis.callGraph() : null);
     }
 
     private static Optional<Address> address(RunningNode running, String text) {

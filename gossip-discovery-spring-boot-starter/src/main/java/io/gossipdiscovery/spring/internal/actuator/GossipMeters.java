@@ -140,7 +140,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         var counts = calls.computeIfAbsent(tagOf(of.service()), this::newCounts);
         of.balancer()
                 .window()
-                .setCounter(it -> Objects.requireNonNull(counts.get(it)).increment());
+                .setOutcomeListener(it -> Objects.requireNonNull(counts.get(it)).increment());
     }
 
     /**

@@ -50,7 +50,7 @@ public abstract class ServedRequestHandler<C extends Observation.Context>
     private record Setup(NodeLifecycle node, List<String> actuatorPaths) {}
 
     /** A running request. A stream has no latency, and therefore no {@code second}. */
-    private record Started(ServedRequests requests, CallWindow.@Nullable Second second, long nanos) {}
+    private record Started(ServedRequests requests, CallWindow.@Nullable Period second, long nanos) {}
 
     ServedRequestHandler(ApplicationContext application) {
         this.application = application;

@@ -78,7 +78,7 @@ public final class ChangePublisher implements SmartLifecycle, AutoCloseable {
         this.node = node;
         this.heartbeatPause = heartbeatPause;
         this.publisher = publisher;
-        this.router = router.forListing().inBackground();
+        this.router = router.forListing().withoutRecordingLookups();
     }
 
     @Override

@@ -20,8 +20,11 @@ public final class BalancerMeters {
 
     private final GossipNode node;
 
-    /** Spring creates a balancer for each way in which a name is spelled, and they share their meters. */
-    private final Map<Tags, List<ServiceBalancer>> spellings = new ConcurrentHashMap<>();
+    /**
+     * The balancers behind the meters with each set of tags. Spring creates separate balancers for service names that
+     * differ only in case, and these share their meters.
+     */
+    private final Map<Tags, List<ServiceBalancer>> balancersByTags = new ConcurrentHashMap<>();
 
     public BalancerMeters(GossipNode node) {
         this.node = node;
@@ -30,7 +33,7 @@ public final class BalancerMeters {
     /** Adds a balancer to the meters with these tags. */
     public void bind(ServiceBalancer balancer, Tags tags, MeterRegistry registry) {
         List<ServiceBalancer> balancers = new CopyOnWriteArrayList<>(List.of(balancer));
-        List<ServiceBalancer> earlier = spellings.putIfAbsent(tags, balancers);
+        List<ServiceBalancer> earlier = balancersByTags.putIfAbsent(tags, balancers);
         if (earlier != null) {
             earlier.add(balancer);
             return;

@@ -84,7 +84,8 @@ public final class BalancerNodeAdapter {
                 failure = Optional.empty();
             }
         } finally {
-            // Without a result, the check would stay urgent and be repeated without a pause.
+            // Report a result even after an exception. Otherwise, the check would stay urgent and be repeated in a
+            // tight loop.
             balancer.checked(request, failure, startNanos, System.nanoTime());
         }
         instances.checked(request.target(), failure.isEmpty());

@@ -55,7 +55,8 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         if (instance == null) {
             return;
         }
-        // An application's own load balancer does not know the header.
+        // Prevent a second failover here too, because a custom load balancer does not evaluate the Gossip-Failover
+        // header.
         if (ServiceInstances.isRemote(instance)
                 && FailoverHeader.hasFailedOver(request, service.service(), Context.empty())) {
             throw new IllegalStateException("No instances available for " + service.service()
@@ -156,7 +157,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         node.update();
     }
 
-    /** Passes on what the {@link Balancer} has to report. */
+    /** Logs the pending events of the {@link Balancer}, and passes its requests for port checks to the node. */
     void follow() {
         node.update();
     }

@@ -31,7 +31,10 @@ public final class FailoverHeader {
 
     private FailoverHeader() {}
 
-    /** Returns whether a call continues one that has already failed over from another site. */
+    /**
+     * Returns whether a call must stay in this site, because it, or the incoming request that caused it, carries the
+     * failover header for this service.
+     */
     static boolean hasFailedOver(Request<?> request, String service, ContextView context) {
         RequestData data = GatewayAttempts.dataOf(request);
         HttpHeaders headers = data == null ? null : data.getHeaders();
@@ -54,7 +57,7 @@ public final class FailoverHeader {
         return copy;
     }
 
-    /** Also applies to {@code RestTemplate}. */
+    /** Adds the header to requests of {@code RestClient} and {@code RestTemplate}. */
     public static final class ForRestClient implements LoadBalancerRequestTransformer {
 
         @Override

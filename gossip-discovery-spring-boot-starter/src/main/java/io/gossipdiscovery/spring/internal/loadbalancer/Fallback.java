@@ -14,11 +14,11 @@ import java.util.function.Supplier;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * Decides whether, and with which priority, calls may go to the platform's own name for a service,
- * such as that of a Kubernetes {@code Service}. Guarded by its {@link ServiceBalancer}.
+ * Decides whether, and with which priority, calls may go to the fallback address of a service, such as the DNS name of
+ * a Kubernetes {@code Service}. Guarded by its {@link ServiceBalancer}.
  *
- * <p>The fallback normally comes after all instances. If gossip has only last resorts, which may
- * stop without notice, it moves ahead of them as soon as a check has connected to it.
+ * <p>The fallback normally has a lower priority than all discovered instances. If all of those are last resorts, which
+ * may stop without notice, the fallback takes precedence as soon as a port check has connected to it.
  */
 final class Fallback {
     final ServiceInstance instance;
@@ -29,10 +29,16 @@ final class Fallback {
     /** The local instances in the catalog, including the unconfirmed ones. */
     private List<Instance> listed = List.of();
 
-    /** The instances that the service has, or had last. Their TLS and API version outlive them. */
+    /**
+     * The current instances of the service, or the last known ones if it has none. Their use of TLS or of an API
+     * version still restricts the fallback after they have gone.
+     */
     private volatile List<Instance> lastKnown = List.of();
 
-    /** Whether the latest check has connected. Reset unless gossip has only last resorts. */
+    /**
+     * Whether the latest port check could connect to the fallback. It is retained only while all discovered instances
+     * are last resorts.
+     */
     boolean connects;
 
     /**
@@ -47,13 +53,16 @@ final class Fallback {
         this.lastTerminated = lastTerminated;
     }
 
-    /** Takes the instances from the catalog. Other sites count only while no local one is known. */
+    /**
+     * Updates the known instances from the catalog. Instances of other sites are considered only if no local instance
+     * is or was known.
+     */
     void see(List<CatalogEntry> local, List<CatalogEntry> remote) {
         listed = instancesOf(local);
         if (!listed.isEmpty()) {
             lastKnown = listed;
         } else {
-            // An instance may have come and gone since the last call.
+            // Prefer the instance that terminated last, which may have started and stopped since the previous update.
             lastKnown =
                     lastTerminated.get().map(List::of).orElse(lastKnown.isEmpty() ? instancesOf(remote) : lastKnown);
         }
@@ -68,8 +77,8 @@ final class Fallback {
     }
 
     /**
-     * Returns why calls must not go to the fallback, or empty if they may. The platform may choose
-     * any instance, so each of them must be acceptable for each call.
+     * Returns why calls must not go to the fallback, or empty if they may. The fallback address can route a call to any
+     * instance, so it is unusable if even one instance must not get arbitrary calls.
      */
     Optional<String> restriction() {
         for (Instance it : listed) {

@@ -21,20 +21,22 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
 
 /**
- * Opens one connection to the fallback of each called service, so that a wrong one is found while
- * gossip still works. The result changes no routing. Thread-safe.
+ * Verifies that the fallback address of each called service accepts connections, so that a misconfiguration is reported
+ * before the fallback is needed. A failed attempt is repeated until one succeeds. The result does not affect routing.
+ * Thread-safe.
  */
 public final class FallbackCheck implements AutoCloseable {
     /**
-     * The time between the first attempts. A platform lists a new instance later than gossip does.
+     * The delay between connection attempts until the warning is logged. Several attempts are made because a platform
+     * such as Kubernetes may start routing to a new instance later than gossip discovers it.
      */
     public static final Duration PAUSE = Duration.ofSeconds(10);
 
     /** The number of failed attempts that cause the warning. */
     private static final int ATTEMPTS = 4;
 
-    /** After the warning, this many pauses lie between two attempts, until one succeeds. */
-    private static final int LATER_PAUSES = 6;
+    /** The factor by which the delay between attempts is multiplied once the warning has been logged. */
+    private static final int DELAY_FACTOR_AFTER_WARNING = 6;
 
     private static final Logger log = LoggerFactory.getLogger(FallbackCheck.class);
 
@@ -75,18 +77,21 @@ public final class FallbackCheck implements AutoCloseable {
         }
         if (hasFailed && attempt == ATTEMPTS) {
             log.warn(
-                    "The fallback of {} at {} accepts no connection. Calls work now, but would fail if gossip were switched off. Let its Service listen on that port, or change {}. If the service has no fallback on purpose, ignore this.",
+                    "The fallback of {} at {} accepts no connection. Calls work now, but would fail if gossip were switched off. Expose that port at the fallback address, for example in the Kubernetes Service, or change {}. If the service has no fallback on purpose, ignore this.",
                     service,
                     ServiceInstances.targetOf(fallback),
                     FallbackTemplate.PROPERTY);
         }
         if (hasFailed) {
-            long nanos = pause.toNanos() * (attempt < ATTEMPTS ? 1 : LATER_PAUSES);
+            long nanos = pause.toNanos() * (attempt < ATTEMPTS ? 1 : DELAY_FACTOR_AFTER_WARNING);
             timer.schedule(() -> check(service, fallback, attempt + 1), nanos, TimeUnit.NANOSECONDS);
         }
     }
 
-    /** Another registry or a list of fixed addresses would take the place of the fallback. */
+    /**
+     * Returns whether another discovery client, such as one with fixed addresses, has instances of the service. Without
+     * gossip, calls would then go to those instances instead of the fallback.
+     */
     private boolean isKnownElsewhere(String service) {
         return clients.stream()
                 .filter(it -> !(it instanceof GossipDiscoveryClient || it instanceof CompositeDiscoveryClient))

@@ -32,10 +32,9 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Takes the place of discovery at the start of Spring's predefined supplier chains. It updates the
- * {@link ServiceBalancer}, and lists its preferred instances without the ejected ones. Unlike a
- * {@link DiscoveryClient}, it can therefore list the fallback or a standby site beside an instance that refuses
- * connections. Thread-safe.
+ * Replaces the discovery-based supplier at the base of Spring's predefined supplier chains. It updates the
+ * {@link ServiceBalancer}, and supplies the preferred instances that are not ejected. Unlike a {@link DiscoveryClient},
+ * it can therefore supply the fallback or a standby site when the registered instances refuse connections. Thread-safe.
  */
 final class GossipInstanceSupplier implements ServiceInstanceListSupplier {
 
@@ -80,7 +79,10 @@ final class GossipInstanceSupplier implements ServiceInstanceListSupplier {
                 })));
     }
 
-    /** Compares exact classes, because a subclass or a proxy may filter instances. */
+    /**
+     * Returns whether the client is Spring's composite client and contains only the gossip client and, optionally, the
+     * simple discovery client. Classes are compared exactly, because a subclass or a proxy may filter instances.
+     */
     private static boolean hasOnlyGossipAndFixedAddresses(Object client) {
         if (client.getClass() == CompositeDiscoveryClient.class) {
             return hasOnly(
@@ -100,7 +102,10 @@ final class GossipInstanceSupplier implements ServiceInstanceListSupplier {
                 && members.stream().allMatch(it -> it.getClass() == gossip || it.getClass() == fixed);
     }
 
-    /** Returns the lookup in both registries during a migration. As in Spring's supplier, a failure finds no instance. */
+    /**
+     * Returns a lookup that merges the instances of both registries during a migration, or empty if no migration
+     * applies. As in Spring's supplier, a failed lookup yields an empty list.
+     */
     private static Optional<Mono<List<Candidate<ServiceInstance>>>> merged(
             Object client, String service, ApplicationContext context) {
         Environment environment = Objects.requireNonNull(context.getParent()).getEnvironment();

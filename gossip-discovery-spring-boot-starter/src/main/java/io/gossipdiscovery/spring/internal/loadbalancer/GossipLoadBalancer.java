@@ -28,9 +28,9 @@ import org.springframework.util.function.SingletonSupplier;
 import reactor.core.publisher.Mono;
 
 /**
- * Chooses the instance for each call. The application's {@link ServiceInstanceListSupplier} chain runs once, and the
- * {@link Balancer} picks from its result. The default chain and the zone preference need not run at all, so the
- * {@code Balancer} can then pick from the instances of all priorities. Thread-safe.
+ * Chooses the instance for each call. It runs the application's {@link ServiceInstanceListSupplier} chain once per
+ * call, and lets the {@link Balancer} pick from the result. The default and zone preference chains are bypassed, so
+ * that the {@code Balancer} can pick from the instances of all priorities. Thread-safe.
  */
 final class GossipLoadBalancer implements ReactorServiceInstanceLoadBalancer {
 
@@ -50,14 +50,16 @@ final class GossipLoadBalancer implements ReactorServiceInstanceLoadBalancer {
         this.node = node;
         this.service = service;
         this.reporter = reporter;
-        chain = SingletonSupplier.of(() -> adopt(suppliers.getIfAvailable(NoopServiceInstanceListSupplier::new), zone));
+        chain = SingletonSupplier.of(() ->
+                withoutRetryAndZoneSuppliers(suppliers.getIfAvailable(NoopServiceInstanceListSupplier::new), zone));
     }
 
     /**
      * Returns the chain without Spring's suppliers for retries and zones, whose work the {@link Balancer} takes over.
      * Compares exact classes, because a subclass may have rules of its own.
      */
-    private ServiceInstanceListSupplier adopt(ServiceInstanceListSupplier whole, LoadBalancerZoneConfig zone) {
+    private ServiceInstanceListSupplier withoutRetryAndZoneSuppliers(
+            ServiceInstanceListSupplier whole, LoadBalancerZoneConfig zone) {
         ServiceInstanceListSupplier rest = whole;
         while (rest.getClass() == RetryAwareServiceInstanceListSupplier.class
                 || rest.getClass() == ZonePreferenceServiceInstanceListSupplier.class && startsWithOurSupplier(rest)) {
@@ -99,8 +101,9 @@ final class GossipLoadBalancer implements ReactorServiceInstanceLoadBalancer {
             return ours.list(CandidateSubset.ALL);
         }
         return supplier.get(request).next().map(allowed -> {
-            // A chain that asks DiscoveryClient does not tell the balancer about restarts and priorities.
-            service.followGossip(node.catalog());
+            // Update the balancer from the catalog, because a chain that is based on DiscoveryClient does not inform it
+            // of restarts and priorities.
+            service.refreshIfFromGossip(node.catalog());
             return service.balancer().intern(allowed);
         });
     }

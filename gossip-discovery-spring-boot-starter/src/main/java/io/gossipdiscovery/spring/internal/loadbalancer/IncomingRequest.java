@@ -37,7 +37,9 @@ public final class IncomingRequest {
                             "org.springframework.web.context.request.RequestContextHolder",
                             IncomingRequest.class.getClassLoader());
 
-    /** All registries share the current scope of a thread, so any of them can read it. */
+    /**
+     * Gives access to the current observation scope of a thread, which all {@link ObservationRegistry} instances share.
+     */
     private static final ObservationRegistry SCOPES = ObservationRegistry.create();
 
     private final @Nullable String failoverHeader;
@@ -64,8 +66,8 @@ public final class IncomingRequest {
     }
 
     private static @Nullable IncomingRequest ofThisThread() {
-        // A client without a registry hides the current observation behind an empty one, so the
-        // enclosing scopes count too.
+        // Search the enclosing scopes too, because an HTTP client without an ObservationRegistry opens a no-op
+        // observation that hides the current one.
         for (Observation.Scope scope = SCOPES.getCurrentObservationScope();
                 scope != null;
                 scope = scope.getPreviousObservationScope()) {

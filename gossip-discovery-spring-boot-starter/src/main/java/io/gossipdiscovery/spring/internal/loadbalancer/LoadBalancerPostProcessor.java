@@ -29,7 +29,10 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 public final class LoadBalancerPostProcessor implements BeanPostProcessor {
 
-    /** The predefined chains that only express a preference, and therefore allow any instance, by their last supplier. */
+    /**
+     * The functions that rebuild Spring's predefined supplier chains, keyed by the class of the outermost supplier.
+     * Only chains that prefer some instances without forbidding any are included.
+     */
     private static final Map<Class<?>, UnaryOperator<ServiceInstanceListSupplierBuilder>> CHAINS = Map.of(
             CachingServiceInstanceListSupplier.class, builder -> builder,
             ZonePreferenceServiceInstanceListSupplier.class, builder -> builder.withZonePreference(),

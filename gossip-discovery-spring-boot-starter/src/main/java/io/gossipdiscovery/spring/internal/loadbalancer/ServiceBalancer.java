@@ -61,7 +61,10 @@ public final class ServiceBalancer {
 
     private sealed interface Source {}
 
-    /** The catalog of this node, or null before it is read. Selections are equal only if they are the same object. */
+    /**
+     * Instances from this node's catalog. The selection is null until the catalog is first read, and is compared by
+     * identity.
+     */
     private record Gossip(@Nullable Selection selection) implements Source {}
 
     /** Addresses from the properties. The selection supplies the other sites for a failover. */
@@ -120,7 +123,7 @@ public final class ServiceBalancer {
         if (!latest.equals(source)) {
             synchronized (this) {
                 if (!latest.equals(source)) {
-                    showToFallback(catalog);
+                    updateFallback(catalog);
                     update(candidatesOf(selection), latest);
                 }
             }
@@ -154,7 +157,7 @@ public final class ServiceBalancer {
         return selection.candidates(it -> GossipServiceInstance.of(service, it));
     }
 
-    private void showToFallback(Catalog catalog) {
+    private void updateFallback(Catalog catalog) {
         if (fallback != null) {
             fallback.see(catalog.all(service), catalog.remote(service));
         }
@@ -163,14 +166,15 @@ public final class ServiceBalancer {
     private void update(List<Candidate<ServiceInstance>> latest, Source from) {
         List<Candidate<ServiceInstance>> all = new ArrayList<>();
         latest.stream().filter(it -> it.instance().getPort() != 0).forEach(it -> all.add(withMetadata(it)));
-        // The fallback does not stand in for another registry or for fixed addresses.
+        // Add the fallback only if the instances come from gossip alone, and not from another registry or from fixed
+        // addresses.
         if (fallback != null && from instanceof Gossip && isUnrestricted(fallback, all.isEmpty())) {
             updateWith(fallback, all, System.nanoTime());
         } else {
             balancer.update(all, System.nanoTime());
         }
         candidates = latest;
-        source = from; // last, because other threads skip the lock once they see it
+        source = from; // written last, because useGossip reads it without the lock
     }
 
     private boolean isUnrestricted(Fallback fallback, boolean isNeeded) {
@@ -215,12 +219,19 @@ public final class ServiceBalancer {
                 && fallback.instance.getHost().equals(instance.getHost());
     }
 
-    /** Records the instance that has answered a call, or null if none has. */
+    /**
+     * Records whether the latest call was answered by the fallback.
+     *
+     * @param instance the instance that answered, or null if the call got no response
+     */
     void answeredBy(@Nullable ServiceInstance instance) {
         usesFallback = isFallback(instance);
     }
 
-    /** Counts the listed instances that are not ejected. The fallback counts if it has answered the latest call. */
+    /**
+     * Returns the number of listed instances that are not ejected. The result is at least 1 if the fallback has
+     * answered the latest call.
+     */
     public long countCallable(List<ServiceInstance> listed) {
         Set<Target> ejected = balancer.snapshot(System.nanoTime()).ejections().keySet();
         long connectable = listed.stream()
@@ -230,8 +241,8 @@ public final class ServiceBalancer {
     }
 
     /**
-     * Returns whether calls go to the fallback although gossip has known instances of the service.
-     * Takes no lock, because the node's event loop asks.
+     * Returns whether the fallback answered the latest call, although the service is, or once was, registered through
+     * gossip. Takes no lock, because it is called on the node's event loop.
      */
     boolean hasFallenBack() {
         return usesFallback && fallback != null && fallback.hasKnownInstances();
@@ -251,7 +262,7 @@ public final class ServiceBalancer {
      */
     public Selection select(Catalog catalog, long nowNanos) {
         Selection selection = router.select(catalog, service);
-        if (!followGossip(catalog)) {
+        if (!refreshIfFromGossip(catalog)) {
             return selection; // The load balancer's instances did not come from this selection.
         }
         Snapshot calls = balancer.snapshot(nowNanos);
@@ -263,12 +274,12 @@ public final class ServiceBalancer {
      * the local instances come from another registry.
      */
     public Optional<Failover> failover(Catalog catalog, long nowNanos) {
-        followGossip(catalog);
+        refreshIfFromGossip(catalog);
         return balancer.snapshot(nowNanos).failover();
     }
 
     /** Updates the instances if they came from gossip, and returns whether they did. */
-    boolean followGossip(Catalog catalog) {
+    boolean refreshIfFromGossip(Catalog catalog) {
         boolean isGossip = source instanceof Gossip;
         if (isGossip) {
             useGossip(catalog);

@@ -17,7 +17,10 @@ public final class ServiceBalancers {
 
     private final ApplicationRouting routing;
 
-    /** There is one entry for each child context that Spring Cloud LoadBalancer has created. */
+    /**
+     * The balancers of Spring Cloud LoadBalancer's child contexts, by service name. Of names that differ only in case,
+     * the most recently created balancer is kept.
+     */
     private final Map<String, ServiceBalancer> balancers = new ConcurrentSkipListMap<>(String.CASE_INSENSITIVE_ORDER);
 
     public ServiceBalancers(ApplicationRouting routing) {

@@ -29,7 +29,7 @@ public final class WebFluxGatewayFilter implements GlobalFilter, HttpHeadersFilt
         }
         Upload upload = new Upload(exchange.getRequest());
         return Mono.deferContextual(context -> chain.filter(
-                        upload.isAnnounced() ? exchange.mutate().request(upload).build() : exchange)
+                        upload.hasBody() ? exchange.mutate().request(upload).build() : exchange)
                 .doOnCancel(() -> end(
                         attempt, upload.isRunning ? Outcome.ABANDONED : IncomingRequest.outcomeOfCancellation(context)))
                 .doOnError(e -> {
@@ -54,7 +54,7 @@ public final class WebFluxGatewayFilter implements GlobalFilter, HttpHeadersFilt
             super(request);
         }
 
-        boolean isAnnounced() {
+        boolean hasBody() {
             return getHeaders().getContentLength() > 0 || getHeaders().getFirst(HttpHeaders.TRANSFER_ENCODING) != null;
         }
 

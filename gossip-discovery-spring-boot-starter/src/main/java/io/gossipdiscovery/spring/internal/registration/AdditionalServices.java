@@ -69,7 +69,8 @@ final class AdditionalServices {
         for (GossipRegistration changed : create(properties, main)) {
             for (GossipRegistration registration : registrations) {
                 if (registration.instance().key().equals(changed.instance().key())) {
-                    // The scheme is part of the address, although it is stored as metadata.
+                    // Keep the registered scheme. It is stored as metadata, but is part of the address, which a refresh
+                    // must not change.
                     Instance refreshed =
                             changed.instance().withMetadata(GossipServiceInstance.SCHEME, registration.getScheme());
                     RegistrationState.of(registration).refreshMetadata(refreshed.metadata());

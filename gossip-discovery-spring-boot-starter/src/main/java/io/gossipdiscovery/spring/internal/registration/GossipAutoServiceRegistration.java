@@ -162,8 +162,9 @@ public final class GossipAutoServiceRegistration
     }
 
     /**
-     * Stops all calls, unless the readiness has changed again since the grace period began. Spring Boot also refuses
-     * traffic at the start of a shutdown, but the web server still answers then, so the instance remains a last resort.
+     * Marks the application as DOWN, unless its readiness has changed again since the grace period began. Spring Boot
+     * also refuses traffic at the start of a shutdown. The web server still answers then, so the instance stays
+     * DRAINING and can be called as a last resort.
      */
     private synchronized void endGracePeriod(ScheduledExecutorService timer) {
         if (!timer.isShutdown()) {
@@ -325,9 +326,9 @@ public final class GossipAutoServiceRegistration
     }
 
     /**
-     * Combines the readiness with the results of the checks. Once the application has started, a
-     * deliberate exclusion takes precedence, because callers use the fallback for an instance that
-     * is merely DOWN.
+     * Combines the readiness state with the results of the status checks. Once the application has started,
+     * OUT_OF_SERVICE takes precedence over DOWN, because only OUT_OF_SERVICE keeps callers from reaching the instance
+     * through the fallback address.
      */
     private InstanceStatus status() {
         if (readiness != InstanceStatus.STARTING && checkResults.containsValue(InstanceStatus.OUT_OF_SERVICE)) {

@@ -74,8 +74,8 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     }
 
     /**
-     * Creates the registration of an application that does not register itself, and therefore needs
-     * no valid name. It is UP, in case the application passes it to the registry.
+     * Creates the registration of an application that does not register itself, and therefore needs no valid name. The
+     * registration has the status UP, in case the application registers it manually.
      */
     public GossipRegistration createUnregistered(GossipDiscoveryProperties properties) {
         String service = ApplicationInstance.serviceNameOrDefault(properties, context.getEnvironment());
@@ -84,8 +84,8 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
     }
 
     /**
-     * Describes the application while gossip is switched off. If our properties are invalid, which
-     * may be the reason for the switch, it uses their defaults.
+     * Creates the registration of an application in which gossip discovery is disabled. Falls back to the default
+     * properties if the configured ones are invalid, because that may be why it was disabled.
      */
     public static GossipRegistration withoutNode(ApplicationContext context) {
         try {

@@ -57,7 +57,8 @@ public final class PropertiesRefreshListener implements ApplicationListener<Envi
             // through a placeholder.
             registration.refresh();
         }
-        // Spring Cloud also sends this event for properties that it has merely decrypted.
+        // Compare the values with those at startup, because Spring Cloud also sends this event for properties that it
+        // has merely decrypted.
         Map<ConfigurationPropertyName, String> now = values();
         List<String> ignored = event.getKeys().stream()
                 .filter(key -> {
@@ -73,7 +74,8 @@ public final class PropertiesRefreshListener implements ApplicationListener<Envi
     }
 
     /**
-     * Leaves placeholders unresolved, because one such as {@code random.uuid} differs each time.
+     * Returns the raw values of all {@code gossip.discovery} properties. Placeholders are not resolved, because some,
+     * such as {@code random.uuid}, yield a different value each time.
      */
     private Map<ConfigurationPropertyName, String> values() {
         Map<ConfigurationPropertyName, String> values = new HashMap<>();

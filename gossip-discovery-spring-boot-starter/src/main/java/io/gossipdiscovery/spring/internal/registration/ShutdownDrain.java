@@ -84,9 +84,9 @@ public final class ShutdownDrain implements SmartLifecycle {
         }
         long start = System.nanoTime();
         (child == null ? gossip.drain(limit) : gossip.awaitVisible(1, limit)).whenComplete((seen, e) -> {
-            Duration rest = e == null ? rest(gossip, start, seen) : Duration.ZERO;
+            Duration remainingDelay = e == null ? remainingDelay(gossip, start, seen) : Duration.ZERO;
             ScheduledExecutorService timer = DaemonThreads.named("gossip-drain");
-            timer.schedule(() -> end(gossip, callback), rest.toNanos(), TimeUnit.NANOSECONDS);
+            timer.schedule(() -> end(gossip, callback), remainingDelay.toNanos(), TimeUnit.NANOSECONDS);
             timer.shutdown(); // the scheduled task still runs
         });
     }
@@ -97,7 +97,7 @@ public final class ShutdownDrain implements SmartLifecycle {
      * @param start {@link System#nanoTime} of the announcement
      * @param seen how many nodes have confirmed it
      */
-    private Duration rest(GossipDiscovery gossip, long start, Visibility seen) {
+    private Duration remainingDelay(GossipDiscovery gossip, long start, Visibility seen) {
         if (seen.members() == 0 || limit.isZero()) {
             return Duration.ZERO;
         }
@@ -106,9 +106,9 @@ public final class ShutdownDrain implements SmartLifecycle {
                 .addKeyValue("seen", seen.seen())
                 .addKeyValue("members", seen.members())
                 .addKeyValue("millis", passed.toMillis())
-                .log("{} other nodes know after {} ms that this application is stopping", seen, passed.toMillis());
-        Duration rest = limit.minus(passed);
-        return isReplacementStarting(gossip) || rest.compareTo(LAST_CALLS) < 0 ? rest : LAST_CALLS;
+                .log("Shutdown was acknowledged by {} nodes in {} ms", seen, passed.toMillis());
+        Duration remainingDelay = limit.minus(passed);
+        return isReplacementStarting(gossip) || remainingDelay.compareTo(LAST_CALLS) < 0 ? remainingDelay : LAST_CALLS;
     }
 
     private static boolean isReplacementStarting(GossipDiscovery gossip) {
@@ -146,7 +146,7 @@ public final class ShutdownDrain implements SmartLifecycle {
                 Binder.get(environment).bind(PHASE_TIMEOUT, Duration.class).orElse(DEFAULT_PHASE_TIMEOUT);
         if (limit.compareTo(phase) > 0) {
             log.warn(
-                    "{}.shutdown.drain is {} ms, but {} ends it after {} ms. Raise its value,"
+                    "{}.shutdown.drain is {} ms, but {} limits draining to {} ms. Raise that timeout,"
                             + " or drain for a shorter time.",
                     GossipDiscoveryProperties.PREFIX,
                     limit.toMillis(),

@@ -58,7 +58,8 @@ public abstract class StatusCheck implements SmartLifecycle {
     protected abstract Optional<InstanceStatus> check();
 
     /**
-     * Explains why a result withholds calls. Returns empty if it does not, or does so on purpose.
+     * Explains for the log why a check result keeps this instance from getting calls. Returns empty if the result
+     * allows calls, or if the instance is deliberately out of service.
      */
     protected Optional<String> explain(InstanceStatus result) {
         return Optional.empty();
@@ -141,7 +142,7 @@ public abstract class StatusCheck implements SmartLifecycle {
             } catch (RuntimeException | Error e) { // a health indicator may throw anything
                 if (!checker.isShutdown() && !hasThrown.getAndSet(true)) {
                     log.warn(
-                            "The check of the {} has thrown an exception, so this instance loses its calls. It runs outside of any request. To check another group or none, set gossip.discovery.registration.health-group",
+                            "The check of the {} has thrown an exception, so callers will avoid this instance. The check runs on a background thread, where request-scoped beans are unavailable. To check another health group or none, set gossip.discovery.registration.health-group",
                             subject,
                             e);
                 }

@@ -16,7 +16,7 @@ import org.springframework.context.ApplicationListener;
  */
 public final class UnlistedWarning implements ApplicationListener<InstanceRegisteredEvent<?>>, AutoCloseable {
 
-    /** How long after its registration an application may stay unlisted without a warning. */
+    /** How long a registered application may remain unavailable to callers before a warning is logged. */
     public static final Duration LIMIT = Duration.ofSeconds(30);
 
     private static final Logger log = LoggerFactory.getLogger(UnlistedWarning.class);

@@ -54,7 +54,7 @@ class ClientExceptionsTest {
 
     @ParameterizedTest
     @MethodSource
-    void theseAreConnectionFailures(Throwable exception, ConnectionFailure failure) {
+    void connectionFailuresAreClassifiedByTheirException(Throwable exception, ConnectionFailure failure) {
         assertThat(ClientExceptions.failureOf(exception, CALLED, false)).contains(failure);
     }
 
@@ -90,7 +90,7 @@ class ClientExceptionsTest {
     }
 
     /** The messages are those of a German or a Chinese system, or missing. */
-    static Stream<Arguments> theseAreConnectionFailures() {
+    static Stream<Arguments> connectionFailuresAreClassifiedByTheirException() {
         ConnectException refused = new ConnectException("Verbindungsaufbau abgelehnt");
         return Stream.of(
                 arguments(refused, REFUSED),
@@ -146,11 +146,11 @@ class ClientExceptionsTest {
 
     @ParameterizedTest
     @MethodSource
-    void theseHaveOtherReasons(Throwable failure) {
+    void otherExceptionsAreNotConnectionFailures(Throwable failure) {
         assertThat(ClientExceptions.failureOf(failure, CALLED, false)).isEmpty();
     }
 
-    static Stream<Throwable> theseHaveOtherReasons() {
+    static Stream<Throwable> otherExceptionsAreNotConnectionFailures() {
         ConnectException refused = new ConnectException("Connection refused");
         return Stream.of(
                 // Slow responses.

@@ -120,7 +120,7 @@ class FallbackCallsTest {
 
     @ParameterizedTest
     @EnumSource
-    void aServiceAdoptsGossipAfterItsCallerAndGivesItUpAgain(Caller kind) {
+    void callsUseTheFallbackBeforeAServiceRegistersAndAfterItDeregisters(Caller kind) {
         var client = kind.in(caller);
         String url = "http://" + service + "/";
         assertThat(client.apply(url)).isEqualTo("platform");
@@ -155,7 +155,7 @@ class FallbackCallsTest {
     }
 
     @Test
-    void aDetourAfterErrorsIsNoProblemOfItsOwn() throws IOException {
+    void usingTheFallbackAfterErrorsIsNotReportedAsASeparateProblem() throws IOException {
         node(caller).register(instance);
         Callable<String> call = this::callFailingPod;
         ConditionFactory calling = await().atMost(LIMIT).pollInterval(Duration.ofMillis(5));
@@ -218,7 +218,7 @@ class FallbackCallsTest {
 
     @ParameterizedTest
     @EnumSource
-    void anInstanceThatStoppedBeforeTheFirstCallCountsToo(Restriction restriction) {
+    void anInstanceThatStoppedBeforeTheFirstCallCanStillDisableTheFallback(Restriction restriction) {
         node(caller).register(restriction.change.apply(instance));
         node(caller).awaitVisible(1, LIMIT).join();
         node(caller).deregister(instance);
@@ -243,7 +243,7 @@ class FallbackCallsTest {
      * Only an instance that is out of service on purpose is a reason to do worse.
      */
     @Test
-    void afterAnyHistoryOnlyAnInstanceOutOfServiceRulesTheFallbackOut() {
+    void afterRandomChangesOnlyAnOutOfServiceInstanceDisablesTheFallback() {
         long seed = Long.getLong("sim.seed", 1);
         Random random = new Random(seed);
         InstanceStatus[] statuses = InstanceStatus.values();
@@ -298,7 +298,7 @@ class FallbackCallsTest {
     }
 
     @Test
-    void anInstanceThatLosesItsGossipStillRulesTheFallbackOut() {
+    void anUnconfirmedOutOfServiceInstanceDisablesTheFallbackUntilItsPortCloses() {
         try (Provider peer = peer();
                 Provider server = new Provider("any", "any", "other", "")) {
             peer.node.discovery().register(instance.withPort(server.instance.port()));

@@ -43,7 +43,8 @@ class FallbackCheckTest {
     }
 
     @Test
-    void aFallbackThatAcceptsNoConnectionIsToldOnceUntilItIsMended(CapturedOutput output) throws IOException {
+    void anUnreachableFallbackIsLoggedOnceAndDiagnosedUntilItAcceptsConnections(CapturedOutput output)
+            throws IOException {
         // A socket that is bound but does not listen keeps its port, and accepts no connection.
         Socket closed = new Socket();
         closed.bind(new InetSocketAddress("127.0.0.1", 0));

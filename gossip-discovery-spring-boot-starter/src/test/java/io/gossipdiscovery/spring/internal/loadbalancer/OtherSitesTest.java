@@ -63,7 +63,7 @@ class OtherSitesTest {
 
     @ParameterizedTest
     @EnumSource
-    void callsGoAwayAtAKillAndComeBack(Caller caller) {
+    void callsFailOverWhenTheLocalInstanceIsKilledAndFailBackToItsReplacement(Caller caller) {
         Function<String, String> client = caller.in(context);
         String service = "orders" + caller.ordinal();
         String url = "http://" + service;

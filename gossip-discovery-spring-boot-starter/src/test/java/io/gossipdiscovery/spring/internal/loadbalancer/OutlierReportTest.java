@@ -123,7 +123,7 @@ class OutlierReportTest {
     }
 
     @Test
-    void newFiguresComeWithAShortAnswer() {
+    void theEndpointReturnsCurrentCallStatisticsEvenIfTheVersionIsUnchanged() {
         await().atMost(LIMIT).untilAsserted(() -> {
             String version = get("gossip").read("$.version");
             balancer.start(new GossipServiceInstance(instance(1)), now).end(Outcome.SUCCESS, now + MILLI);

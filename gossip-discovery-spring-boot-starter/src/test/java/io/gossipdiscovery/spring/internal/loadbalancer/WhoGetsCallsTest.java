@@ -108,7 +108,7 @@ class WhoGetsCallsTest {
     }
 
     @Test
-    void theEndpointKnowsTheFilters() {
+    void theEndpointAppliesInstanceFilters() {
         provider("plain");
         Provider canary = provider("canary");
         register(canary, canary.instance.withMetadata(Map.of("canary", "true")));
@@ -134,7 +134,7 @@ class WhoGetsCallsTest {
     }
 
     @Test
-    void ejectedInstancesThatConnectAgainDoNotLeaveAllCallsToOne() throws IOException {
+    void ejectedInstancesGetCallsAgainOnceTheyAcceptConnections() throws IOException {
         provider("steady");
         List<Provider> failing = List.of(provider("a"), provider("b"), provider("c"));
         failing.forEach(Provider::stopServing);

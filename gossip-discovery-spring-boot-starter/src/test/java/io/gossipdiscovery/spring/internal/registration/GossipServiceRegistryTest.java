@@ -43,7 +43,7 @@ class GossipServiceRegistryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UP", "DOWN", "OUT_OF_SERVICE", "STARTING", "UNKNOWN", "down", " up "})
-    void callersSeeTheStatusOfAnOperator(String status) {
+    void callersSeeAStatusOverride(String status) {
         registry.register(registration);
         registry.setStatus(registration, status);
 

@@ -47,7 +47,7 @@ class HealthStatusTrackerTest {
     }
 
     @Test
-    void aSlowCheckThatEndsInTimeNeverCostsCalls() {
+    void aSlowCheckThatPassesWithinTheTimeoutKeepsTheInstanceUp() {
         check(UP, 0);
 
         for (int round = 0; round < 5; round++) {

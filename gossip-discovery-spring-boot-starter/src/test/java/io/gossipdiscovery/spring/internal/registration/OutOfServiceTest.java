@@ -52,7 +52,7 @@ class OutOfServiceTest {
                 "gossip.discovery.registration.initial-status=out-of-service",
                 "eureka.instance.initial-status=OUT_OF_SERVICE"
             })
-    void anOperatorPromotesAllServicesOfTheApplication(String setting) {
+    void settingTheStatusToUpAppliesToAllServicesOfTheApplication(String setting) {
         ConfigurableApplicationContext shop = applications.start(
                 "shop",
                 setting,
@@ -68,7 +68,7 @@ class OutOfServiceTest {
     }
 
     @Test
-    void theFilePromotesAndDemotes(CapturedOutput output) throws IOException {
+    void theStatusFollowsTheStatusFile(CapturedOutput output) throws IOException {
         Path file = Files.writeString(folder.resolve("status"), "");
         ConfigurableApplicationContext shop =
                 applications.start("shop", "gossip.discovery.registration.status-file=" + file);

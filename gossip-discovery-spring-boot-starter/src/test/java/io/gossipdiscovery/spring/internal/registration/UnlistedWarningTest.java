@@ -52,7 +52,7 @@ class UnlistedWarningTest {
 
     @ParameterizedTest
     @ValueSource(classes = {EndlessRunner.class, EndlessListener.class})
-    void codeThatBlocksTheStartIsSuspected(Class<?> blocking) {
+    void theWarningMentionsRunnersAndListenersIfStartupIsBlocked(Class<?> blocking) {
         applications.start("shop", new Class<?>[] {WebApplication.class, blocking});
 
         assertThat(output).contains("after all runners and listeners have returned");
@@ -60,7 +60,7 @@ class UnlistedWarningTest {
 
     @ParameterizedTest
     @CsvSource({"slow, takes more than 5 s", "failing, reports a failure"})
-    void aHealthGroupIsNamed(String indicator, String cause) {
+    void theWarningNamesTheHealthGroupThatIsNotUp(String indicator, String cause) {
         warnNow(applications.start(
                 "shop",
                 new Class<?>[] {WebApplication.class, Indicators.class},
@@ -71,7 +71,7 @@ class UnlistedWarningTest {
     }
 
     @Test
-    void refusedTrafficIsNamedButAnInstanceOutOfServiceIsNot(@TempDir Path folder) throws IOException {
+    void refusingTrafficCausesAWarningButBeingOutOfServiceDoesNot(@TempDir Path folder) throws IOException {
         Path status = Files.writeString(folder.resolve("status"), "anything-else");
         ApplicationContext shop = applications.start(
                 "shop",

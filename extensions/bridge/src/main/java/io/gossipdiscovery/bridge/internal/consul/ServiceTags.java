@@ -25,7 +25,7 @@ public final class ServiceTags {
 
     private record Tags(Selection selection, List<String> common) {}
 
-    private final Router here = Router.create().withoutFailover().inBackground();
+    private final Router here = Router.create().withoutFailover().withoutRecordingLookups();
     private final Map<String, Tags> services = new LruMap<>(MAX_SERVICES);
     private long catalogVersion = -1;
 

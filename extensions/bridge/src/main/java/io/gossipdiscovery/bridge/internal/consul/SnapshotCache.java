@@ -53,7 +53,7 @@ final class SnapshotCache {
 
     private record Source(String name, Selection selection, Set<String> lists) {}
 
-    private final Router router = Router.create().inBackground();
+    private final Router router = Router.create().withoutRecordingLookups();
     private final Router here = router.withoutFailover();
     private final ServiceTags tags = new ServiceTags();
     private final Map<String, IndexedSnapshot> lists = new HashMap<>();

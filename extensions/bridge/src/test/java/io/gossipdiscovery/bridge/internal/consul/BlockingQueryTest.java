@@ -26,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class BlockingQueryTest {
     private static final String ORDERS = "/v1/health/service/orders";
     private static final Instance FIRST = Instance.of("orders", "a", "127.0.0.2", 80);

@@ -7,12 +7,14 @@ import io.gossipdiscovery.bridge.internal.runtime.TwoSites;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
+@Tag("slow")
 class DnsSitesTest {
     private final ServedNode bridge = TwoSites.start();
     private final DnsAnswers answers = new DnsAnswers(bridge.context, () -> true);

@@ -20,12 +20,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The HTTP server on channels in memory, whose clock the test moves. */
+@Tag("slow")
 class HttpConnectionTest {
     private static final String GET = "GET /a HTTP/1.1\r\nHost: localhost\r\n\r\n";
     private static final String TOKEN = "reader-0123456789";

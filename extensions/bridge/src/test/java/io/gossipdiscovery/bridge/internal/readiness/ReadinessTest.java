@@ -3,10 +3,12 @@ package io.gossipdiscovery.bridge.internal.readiness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class ReadinessTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.gossipdiscovery.model.Address;
 import java.net.UnknownHostException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class AllowedAddressesTest {
     @Test
     void aNameOfLoopbackHasAddressesOnlyForANodeOnLoopback() throws UnknownHostException {

@@ -9,8 +9,10 @@ import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.test.internal.MemoryNetwork;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class CatalogCompletenessTest {
 
     private final MemoryNetwork network = new MemoryNetwork();

@@ -16,9 +16,11 @@ import java.time.Instant;
 import java.util.SortedMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The commands ask a node that is no link node. Site us has three orders, and a ledger. */
+@Tag("slow")
 class SitesCommandTest {
     private final TestCluster cluster = new TestCluster("kW6m0PNm3WbmYc1nYg9hLr0lQyJm7S2cXo5vT8aUeZk=");
     private RunningNode orders;

@@ -8,11 +8,13 @@ import io.gossipdiscovery.sites.internal.link.SiteSettings.LinkSettings;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
+@Tag("slow")
 class SiteOptionsTest {
     private static Optional<SiteSettings> config(String options) {
         return CommandLine.populateCommand(new SiteOptions(), options.split(" "))

@@ -13,9 +13,11 @@ import io.gossipdiscovery.test.internal.MemoryNetwork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a link node that starts while it cannot reach the applications of its site. */
+@Tag("slow")
 class ExportReadinessTest {
 
     private final MemoryNetwork network = new MemoryNetwork();

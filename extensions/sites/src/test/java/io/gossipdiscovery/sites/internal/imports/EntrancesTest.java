@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Every entrance gives the same answer for a generated host as a member does that receives it by
  * gossip. The node only advertises its address, and nothing connects to the generated hosts.
  */
+@Tag("slow")
 class EntrancesTest {
     private static final String GOOD_HOST = "192.0.2.99";
 

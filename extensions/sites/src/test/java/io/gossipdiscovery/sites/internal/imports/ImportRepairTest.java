@@ -14,8 +14,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ImportRepairTest {
     private static final Instance ORDERS =
             Instance.of("orders", "1", "192.0.2.1", 80).withRemote(new Instance.Remote("us", true, false, 0));

@@ -11,11 +11,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The other site has a valid key, and lies. */
+@Tag("slow")
 class ImportValidatorTest {
     private static final Instance ORDERS = Instance.of("orders", "1", "10.1.0.1", 80);
     private static final Instance.Remote LISTED = new Instance.Remote("us", true, false, 0);

@@ -7,8 +7,10 @@ import io.gossipdiscovery.sites.internal.link.PollFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class LinkStateTest {
     private static final long TICK_NANOS = Duration.ofMillis(100).toNanos();
 

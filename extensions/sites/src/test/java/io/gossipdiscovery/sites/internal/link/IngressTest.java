@@ -9,9 +9,11 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import java.util.Collections;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class IngressTest {
     @ParameterizedTest
     @CsvSource({"1,1", "15,15", "16,16", "31,16", "32,32", "2000,1024"})

@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>A recording never changes after its release. To add one, run this test with {@code
  * -Dwire.record=VERSION}.
  */
+@Tag("slow")
 class RecordedLinkTest {
     private static final Path RECORDINGS = Path.of("src/test/resources/wire");
     private static final HexFormat HEX = HexFormat.of();

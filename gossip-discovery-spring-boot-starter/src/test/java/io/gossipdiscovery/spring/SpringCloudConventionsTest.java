@@ -23,9 +23,9 @@ import org.springframework.context.event.EventListener;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/** What works with other registries, and what people therefore expect. */
+/** Conventions that other Spring Cloud registry clients follow, and on which applications therefore rely. */
 @Tag("slow")
-class SpringHabitsTest {
+class SpringCloudConventionsTest {
 
     private final Applications applications = new Applications();
 
