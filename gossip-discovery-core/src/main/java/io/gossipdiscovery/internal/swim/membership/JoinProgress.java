@@ -114,11 +114,11 @@ public final class JoinProgress {
     }
 
     /**
-     * Returns whether the member list is probably incomplete. That is the case during this node's join, and in a
-     * growing cluster if the list has not matched a peer's since the last member arrived.
+     * Returns whether the member list is probably incomplete, because the cluster is growing and the list has not
+     * matched a peer's since the last member arrived.
      */
     public boolean lacksMembers() {
-        return !hasViewOfPeer() || isGrowing() && !hasMatchedSinceArrival;
+        return isGrowing() && !hasMatchedSinceArrival;
     }
 
     /**

@@ -44,7 +44,7 @@ import org.springframework.util.StringUtils;
  * @param order Order of this discovery client among others. If it is lower than another registry's,
  *     an instance that both know has the address and metadata from gossip.
  * @param eventTypes Classes of events that this application exchanges with others through
- *     'GossipEvents'.
+ *     'GossipEvents'. Experimental.
  * @param shutdown Time limits at shutdown.
  * @param loadBalancer How the load balancer chooses an instance, and handles connection failures.
  * @param probe Pings that detect failed members.
