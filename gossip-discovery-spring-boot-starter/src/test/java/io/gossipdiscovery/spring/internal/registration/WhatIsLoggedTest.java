@@ -52,7 +52,7 @@ class WhatIsLoggedTest {
 
         assertThat(output)
                 .containsOnlyOnce("gossip.discovery.shutdown.drain is 3000 ms, but"
-                        + " spring.lifecycle.timeout-per-shutdown-phase ends it after"
+                        + " spring.lifecycle.timeout-per-shutdown-phase limits draining to"
                         + " 2000 ms");
     }
 
