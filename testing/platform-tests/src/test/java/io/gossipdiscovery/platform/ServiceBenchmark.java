@@ -45,7 +45,7 @@ class ServiceBenchmark {
                 spec:
                   nodeName: %s
                   containers:
-                    - name: kiosk
+                    - name: payments
                       env:
                         - {name: GOSSIP_DISCOVERY_LOADBALANCER_ENABLED, value: "false"}
                         - {name: GOSSIP_DISCOVERY_LOADBALANCER_FALLBACK, value: ""}
@@ -71,11 +71,11 @@ class ServiceBenchmark {
     void compare() {
         assumeTrue(shop.cluster().lab() != null, "Only in the lab can a test freeze a pod");
         namespace.patch("orders", PROBES);
-        namespace.addApplication("kiosk");
+        namespace.addApplication("payments");
         namespace.patch(
-                "kiosk",
+                "payments",
                 DEFAULT_MODE.formatted(namespace.pod(shop.awaitStorefront()).node()));
-        namespace.awaitRollout("kiosk");
+        namespace.awaitRollout("payments");
         call("orders");
         traffic.continueFor(SECONDS);
         try {
@@ -92,9 +92,9 @@ class ServiceBenchmark {
 
     private void call(String service) {
         List<String> pods = shop.awaitOrders();
-        String kiosk = namespace.awaitReady("app=kiosk", 1).get(0);
+        String caller = namespace.awaitReady("app=payments", 1).get(0);
         traffic = shop.call(service).countOnceServedBy(pods);
-        defaultTraffic = new Traffic(path -> namespace.get(kiosk, path), service, service).countOnceServedBy(pods);
+        defaultTraffic = new Traffic(path -> namespace.get(caller, path), service, service).countOnceServedBy(pods);
     }
 
     private void netty() {
