@@ -431,7 +431,7 @@ final class Node implements ProtocolDriver.Owner, Supervisor.Owner, SwimListener
         }
         if (join.update(swim.expectsMembers(), swim.hasViewOfPeer()) && joined.complete(null)) {
             log.info(
-                    "Node {} joined cluster '{}', which has {} members",
+                    "Node {} joined cluster '{}' and knows {} members so far",
                     view.self().address(),
                     config.cluster(),
                     swim.peers() + 1);

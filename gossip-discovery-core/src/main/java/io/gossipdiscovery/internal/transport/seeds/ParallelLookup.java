@@ -11,18 +11,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
-/** Looks up several seeds at the same time, so that a name for which DNS does not answer delays no other. */
+/** Looks up several seeds at the same time, so that the delays of slow names do not add up. */
 final class ParallelLookup {
-    /** Once one seed has an address, the others have this long to answer. Later answers are ignored. */
-    private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
     /** If this many lookups are running, further ones wait. */
     private static final int MAX_THREADS = 16;
 
     private ParallelLookup() {}
 
-    /** Returns one result for each source, in their order. Blocks, but ends early if the thread is interrupted. */
+    /** Waits for all sources, and returns their results in the same order. Ends early if the thread is interrupted. */
     static List<SeedLookup> of(List<? extends SeedSource> sources) {
+        return of(sources, Long.MAX_VALUE);
+    }
+
+    /**
+     * Like {@link #of(List)}, but once one source has an address, waits only for the grace period. A source that has
+     * not answered by then has no addresses in the result.
+     */
+    static List<SeedLookup> of(List<? extends SeedSource> sources, long graceNanos) {
         if (sources.size() == 1 || sources.stream().allMatch(HostSeed::isLiteral)) {
             return sources.stream().map(ParallelLookup::lookUp).toList();
         }
@@ -31,7 +36,7 @@ final class ParallelLookup {
             List<CompletableFuture<SeedLookup>> lookups = sources.stream()
                     .map(it -> CompletableFuture.supplyAsync(() -> lookUp(it), threads))
                     .toList();
-            awaitAnswers(lookups);
+            awaitAnswers(lookups, graceNanos);
             return IntStream.range(0, sources.size())
                     .mapToObj(i -> lookups.get(i).getNow(SeedLookup.pending(sources.get(i))))
                     .toList();
@@ -40,7 +45,7 @@ final class ParallelLookup {
         }
     }
 
-    private static void awaitAnswers(List<CompletableFuture<SeedLookup>> lookups) {
+    private static void awaitAnswers(List<CompletableFuture<SeedLookup>> lookups, long graceNanos) {
         CompletableFuture<Void> all = CompletableFuture.allOf(lookups.toArray(CompletableFuture[]::new));
         CompletableFuture<Void> firstAddress = new CompletableFuture<>();
         for (CompletableFuture<SeedLookup> lookup : lookups) {
@@ -52,7 +57,7 @@ final class ParallelLookup {
         }
         try {
             CompletableFuture.anyOf(all, firstAddress).get();
-            all.get(GRACE_NANOS, TimeUnit.NANOSECONDS);
+            all.get(graceNanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -20,6 +21,9 @@ public final class Seeds implements SeedSource {
     private static final String SRV = "srv:";
     private static final String FILE = "file:";
     private static final Logger log = BackgroundLog.getLogger(Seeds.class);
+
+    /** How long {@link #lookUpEach} waits for the other seeds once one of them has an address. */
+    private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final List<Source> sources;
 
@@ -80,7 +84,7 @@ public final class Seeds implements SeedSource {
 
     /** Looks seeds up once, which blocks. A seed has no address if it fails, or answers much later than another. */
     public static List<SeedLookup> lookUpEach(List<String> texts) {
-        return ParallelLookup.of(texts.stream().map(Seeds::parse).toList());
+        return ParallelLookup.of(texts.stream().map(Seeds::parse).toList(), GRACE_NANOS);
     }
 
     /** Returns all addresses that {@link #lookUpEach} finds. */
@@ -144,7 +148,8 @@ public final class Seeds implements SeedSource {
     }
 
     /**
-     * Returns the addresses of all sources.
+     * Returns the addresses of all sources, however long their lookups take. A node would never contact a name that is
+     * left out here.
      *
      * @throws IllegalStateException if a source failed and no source returned an address
      */

@@ -7,6 +7,7 @@ import io.gossipdiscovery.model.Address;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class SeedsTest {
@@ -72,12 +73,21 @@ class SeedsTest {
     void namesThatNeverAnswerDoNotHideOneThatDoes() {
         CompletableFuture<List<Address>> never = new CompletableFuture<>();
         try {
-            assertThat(ParallelLookup.of(List.<SeedSource>of(never::join, never::join, () -> List.of(EIGHT))))
+            assertThat(ParallelLookup.of(List.<SeedSource>of(never::join, never::join, () -> List.of(EIGHT)), 0))
                     .extracting(SeedLookup::addresses)
                     .containsExactly(List.of(), List.of(), List.of(EIGHT));
         } finally {
             never.complete(List.of());
         }
+    }
+
+    @Test
+    void aSlowNameOfAFileOrSrvSeedIsNotLeftOut() {
+        SeedSource slow = () -> CompletableFuture.supplyAsync(
+                        () -> List.of(NINE), CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS))
+                .join();
+
+        assertThat(Seeds.resolveAll(List.of(() -> List.of(EIGHT), slow))).containsExactly(EIGHT, NINE);
     }
 
     @Test
