@@ -25,7 +25,7 @@ class ConfigureGuideIT extends GuideWalkthrough {
                         text("cluster: shop", "track:", "orders-admin"));
         on("10.0.0.8").run(CREATE_KEY);
 
-        on("10.0.0.8").start("java -jar orders.jar");
+        Server orders = on("10.0.0.8").start("java -jar orders.jar");
         // This agent has no seeds, so only the SeedSource leads to it.
         on("10.0.0.10").start("gossip agent --cluster shop --bind 0.0.0.0 --key-file cluster.key");
         on("10.0.0.9")
@@ -44,5 +44,7 @@ class ConfigureGuideIT extends GuideWalkthrough {
                         "\"2.4.0\"",
                         "orders-admin",
                         "reports-1");
+        orders.awaitOutput("Node 10.0.0.8:7946 started in cluster 'shop'")
+                .awaitOutput("Node 10.0.0.8:7946 joined cluster 'shop' and knows ");
     }
 }
