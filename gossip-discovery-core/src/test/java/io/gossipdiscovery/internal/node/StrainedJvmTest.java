@@ -183,7 +183,8 @@ class StrainedJvmTest {
                 .redirectOutput(output.toFile())
                 .start();
         try {
-            boolean hasEnded = child.waitFor(2, TimeUnit.MINUTES);
+            // This only ends a child that hangs. Churn needs about two minutes, mostly for the protocol's timeouts.
+            boolean hasEnded = child.waitFor(5, TimeUnit.MINUTES);
             assertThat(hasEnded && child.exitValue() == 0)
                     .as(Files.readString(output))
                     .isTrue();
