@@ -71,8 +71,13 @@ interface Client {
             return eligible.computeIfAbsent(wish, this::filter);
         }
 
+        /** Returns the listed endpoints that the rule allows, in any zone. */
+        List<Endpoint> allowed(Wish wish) {
+            return rule.apply(listed, wish);
+        }
+
         private List<Endpoint> filter(Wish wish) {
-            List<Endpoint> left = rule.apply(listed, wish);
+            List<Endpoint> left = allowed(wish);
             return zone == DeploymentRun.NO_ZONE ? left : Rule.prefer(left, it -> it.zone() == zone);
         }
 
@@ -137,11 +142,9 @@ interface Client {
         @Override
         public Optional<Attempt> start(Wish wish, List<Target> tried) {
             long now = timeline.nanos();
-            List<Endpoint> input = switch (rule) {
-                case NONE -> balancer.offer(CandidateSubset.ALL, now);
-                case WEIGHTS, STICKY_SESSION -> balancer.offer(CandidateSubset.PREFERRED, now);
-                default -> listed;
-            };
+            List<Endpoint> input = rule.seesOnlyListedInstances()
+                    ? listed
+                    : balancer.offer(rule == Rule.NONE ? CandidateSubset.ALL : CandidateSubset.PREFERRED, now);
             return balancer.pick(rule.apply(input, wish), tried, now).map(it -> attemptOf(balancer.start(it, now)));
         }
 

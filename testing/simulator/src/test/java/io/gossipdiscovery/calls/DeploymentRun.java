@@ -219,11 +219,16 @@ final class DeploymentRun {
         }
         if (request.from.refusedBy.contains(chosen.target())
                 && connect(chosen).isPresent()
-                && request.from.known.stream()
-                        .filter(it -> !hasVersions || it.version() == version)
-                        .anyMatch(it -> connect(it).isEmpty())) {
+                && alternatives(request).stream().anyMatch(it -> connect(it).isEmpty())) {
             tally.repeatedRefusals++;
         }
+    }
+
+    /** The balancer runs the application's rule once, and never chooses an instance that the rule has left out. */
+    private List<Endpoint> alternatives(Request request) {
+        return clients.rule().seesOnlyListedInstances()
+                ? request.from.control.allowed(request.wish)
+                : request.from.known;
     }
 
     private void startChecks(Application application) {

@@ -68,7 +68,7 @@ class GeneratedDeploymentsTest {
         assertThat(alike.average(moved)).isLessThanOrEqualTo(10);
     }
 
-    /** Only the calls that start before the first refusal is known can fail. */
+    /** Only the calls that start before the first refusal is known can fail, if the rule allows another instance. */
     @Test
     void aStoppedInstanceCostsEachCallerOneCall() {
         Results<Deployment> stopped = results.where(Deployment::hasStoppedInstances);

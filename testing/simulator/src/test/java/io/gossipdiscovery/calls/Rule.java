@@ -34,6 +34,11 @@ enum Rule {
         return this == API_VERSION || this == API_VERSION_WITH_FALLBACK;
     }
 
+    /** Returns whether the rule sees only what the discovery client lists, which includes ejected instances. */
+    boolean seesOnlyListedInstances() {
+        return this != NONE && this != WEIGHTS && this != STICKY_SESSION;
+    }
+
     List<Endpoint> apply(List<Endpoint> all, Wish wish) {
         return switch (this) {
             case NONE -> all;
