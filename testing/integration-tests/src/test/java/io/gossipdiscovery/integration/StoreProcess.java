@@ -20,6 +20,9 @@ final class StoreProcess {
 
     /** Takes the address to listen on and a seed, and runs until its input ends. */
     public static void main(String[] arguments) throws IOException {
+        // The server must not close idle connections, because a call would fail if it reused one at that moment.
+        System.setProperty("sun.net.httpserver.idleInterval", "3600");
+        System.setProperty("sun.net.httpserver.maxIdleConnections", "10000");
         String host = arguments[0];
         var answers = Executors.newSingleThreadScheduledExecutor();
         HttpServer server = HttpServer.create(new InetSocketAddress(host, 0), 0);
