@@ -11,6 +11,12 @@ record RateComparison(BadCallRate actual, BadCallRate baseline) {
     /** Fewer bad calls than this are never held against a version. */
     private static final int MIN_BAD_CALLS = 3;
 
+    /**
+     * The shortest part of a version's lifetime that is judged by itself. Requests are counted when they end, so just
+     * after a common outage, a slower version still reports errors while the others have recovered.
+     */
+    private static final int MIN_PERIOD_SECONDS = 10;
+
     /** The statuses whose rates are compared. */
     enum Status {
         ERROR("errors", 5, CallCounts::errors, 0.002),
@@ -44,7 +50,7 @@ record RateComparison(BadCallRate actual, BadCallRate baseline) {
          */
         Optional<RateComparison> excess(CallSeries actual, CallSeries baseline, int age) {
             return actual.buckets().stream()
-                    .map(it -> Math.min(it.toAge(), age))
+                    .map(it -> Math.min(Math.max(it.toAge(), MIN_PERIOD_SECONDS), age))
                     .flatMap(it -> excess(actual.between(0, it), baseline.between(0, it)).stream())
                     .filter(RateComparison::isHarm)
                     .reduce((shorter, longer) -> longer)
