@@ -42,9 +42,8 @@ sealed interface PortCheckDemand {
 
         @Override
         public boolean isCalled(Set<String> calledServices, long nowNanos) {
-            for (int i = 0;
-                    i < instances.size();
-                    i++) { // this runs for each port ten times a second, so avoid an iterator
+            // This runs for each port ten times a second, so it avoids an iterator.
+            for (int i = 0; i < instances.size(); i++) {
                 if (calledServices.contains(instances.get(i).service())) {
                     return true;
                 }

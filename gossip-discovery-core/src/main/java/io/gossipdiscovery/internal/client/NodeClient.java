@@ -95,7 +95,7 @@ public final class NodeClient {
         private static final long serialVersionUID = 1L;
 
         private WrongKeyException() {
-            super("the node uses another key or cluster name. Set the same security.key and" + " cluster here");
+            super("the node uses another key or cluster name. Set the same security.key and cluster here");
         }
     }
 

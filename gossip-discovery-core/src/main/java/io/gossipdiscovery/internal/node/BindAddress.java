@@ -61,7 +61,7 @@ final class BindAddress {
             throw failure(
                     BAD_ADDRESS,
                     null,
-                    "Other nodes cannot reach %s: set advertise.address to an IP address of this" + " machine",
+                    "Other nodes cannot reach %s: set advertise.address to an IP address of this machine",
                     advertised.host());
         }
         SecurityConfig security = config.security();

@@ -37,7 +37,7 @@ public final class NodeView implements SwimListener, CatalogDriver.Host {
     private final AtomicBoolean isNotifying = new AtomicBoolean();
     private final AtomicLong changes = new AtomicLong();
     private volatile NodeId self;
-    private volatile BiConsumer<CatalogSnapshot, CatalogSnapshot> recorder = (before, after) -> {};
+    private volatile BiConsumer<CatalogSnapshot, CatalogSnapshot> catalogListener = (before, after) -> {};
     private volatile int peers;
     private volatile int localHealth;
     private volatile boolean isIsolated;
@@ -62,8 +62,8 @@ public final class NodeView implements SwimListener, CatalogDriver.Host {
      * Sets the listener that is called with the old and the new catalog on each update. The
      * listener must not block.
      */
-    void setCatalogListener(BiConsumer<CatalogSnapshot, CatalogSnapshot> recorder) {
-        this.recorder = recorder;
+    void setCatalogListener(BiConsumer<CatalogSnapshot, CatalogSnapshot> listener) {
+        catalogListener = listener;
     }
 
     public NodeId self() {
@@ -176,7 +176,7 @@ public final class NodeView implements SwimListener, CatalogDriver.Host {
 
     @Override
     public void published(CatalogSnapshot before, CatalogSnapshot after) {
-        recorder.accept(before, after);
+        catalogListener.accept(before, after);
         changes.incrementAndGet();
         notifyWatchers();
     }

@@ -34,7 +34,7 @@ public final class CallWindow {
     private long consecutiveErrors;
     private volatile @Nullable Long usedNanos;
     private volatile Symptom latestError = Symptom.ERROR;
-    private volatile Consumer<Outcome> counter = any -> {};
+    private volatile Consumer<Outcome> outcomeListener = any -> {};
 
     /** The {@link CallCounts} of one second, or of a 30-second step. */
     public static final class Period {
@@ -116,15 +116,15 @@ public final class CallWindow {
             default -> {}
         }
         consecutiveErrors = outcome == Outcome.ERROR ? consecutiveErrors + 1 : 0;
-        counter.accept(outcome);
+        outcomeListener.accept(outcome);
     }
 
     /**
      * Sets a listener that receives the outcome of each subsequent call as {@code SUCCESS}, {@code REDIRECT},
      * {@code CLIENT_ERROR} or {@code ERROR}. The listener must not block.
      */
-    public void setOutcomeListener(Consumer<Outcome> counter) {
-        this.counter = counter;
+    public void setOutcomeListener(Consumer<Outcome> listener) {
+        outcomeListener = listener;
     }
 
     private Period current(long nowNanos) {

@@ -221,8 +221,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
 
     private void bindReachability(MeterRegistry registry) {
         gauge("gossip.isolated", running -> running.diagnostics().isIsolated() ? 1 : 0)
-                .description(
-                        "1 while no other node replies to this node. Always 0 in clusters of two or" + " three nodes")
+                .description("1 while no other node replies to this node. Always 0 in clusters of two or three nodes")
                 .register(registry);
         gauge("gossip.stalled", running -> running.diagnostics().failure().isPresent() ? 1 : 0)
                 .description("1 while this node has failed or makes no progress")
@@ -235,8 +234,7 @@ public final class GossipMeters implements MeterBinder, ApplicationListener<Hear
         gauge(
                         "gossip.unreachable.instances",
                         running -> running.diagnostics().unreachableInstances().size())
-                .description(
-                        "Instances of this application to which callers could not connect in the" + " last 10 minutes")
+                .description("Instances of this application to which callers could not connect in the last 10 minutes")
                 .register(registry);
     }
 

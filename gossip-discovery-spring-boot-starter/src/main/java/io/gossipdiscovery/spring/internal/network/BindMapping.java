@@ -176,7 +176,7 @@ public final class BindMapping {
                             + ", which only this machine can reach, but all gossip.discovery.seeds"
                             + " are on other machines: "
                             + literals,
-                    "Set it to an address that the seeds can reach, and set" + " gossip.discovery.security.key.");
+                    "Set it to an address that the seeds can reach, and set gossip.discovery.security.key.");
         }
     }
 
