@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "sites",
         description = {
-            "Lists the other sites, and the services whose calls go there.",
+            "Experimental: lists the other sites, and the services whose calls go there.",
             "The answer is yes if there are links, and all of them work without a problem."
         })
 final class SitesCommand extends ClusterCommand {

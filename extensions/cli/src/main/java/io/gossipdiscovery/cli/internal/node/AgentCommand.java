@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "agent",
         description = {
-            "Runs a node that serves programs without the library, or links this site to others.",
+            "Experimental: runs a node that serves programs without the library, or links sites.",
             "A port without a host is for this machine only. Without any, the agent is a seed."
         },
         exitCodeList = {"0:stopped by a signal", "2:wrong usage", "3:a fatal error, such as a full heap"})
