@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,29 +78,18 @@ public final class Benchmarks {
             }
             return;
         }
-        Map<String, List<Benchmark>> benchmarks = byName();
-        Set<String> names = new HashSet<>();
-        for (String name : args[0].split(",")) {
-            List<String> matching = benchmarks.keySet().stream()
-                    .filter(known -> matches(name, known))
-                    .toList();
-            if (matching.isEmpty()) {
-                throw new IllegalArgumentException("-Dbench=" + name + ": the names are " + benchmarks.keySet());
-            }
-            names.addAll(matching);
+        Set<String> known = byName().keySet();
+        List<String> names = args[0].equals("all") ? List.copyOf(known) : List.of(args[0].split(","));
+        if (!known.containsAll(names)) {
+            throw new IllegalArgumentException("-Dbench=" + args[0] + ": the names are " + known);
         }
-        benchmarks.keySet().retainAll(names);
         System.out.println(conditions());
         Map<String, List<Row>> rows = new LinkedHashMap<>();
-        for (String name : benchmarks.keySet()) {
+        for (String name : names) {
             rows.put(name, run(name));
         }
         System.out.println("\n" + conditions());
         rows.forEach((name, its) -> System.out.println("\n" + Page.table(Map.of(name, its))));
-    }
-
-    private static boolean matches(String name, String known) {
-        return name.equals("all") || name.equals(known);
     }
 
     /** Other programs on the machine influence the results. */

@@ -92,7 +92,7 @@ record Page(Path repository) {
     }
 
     private String describeRun() throws IOException {
-        return ("Tables that name no other run come from one run of commit `%s` on %s," + " with %d cores and JDK %s.")
+        return ("Tables that name no other run come from one run of commit `%s` on %s, with %d cores and JDK %s.")
                 .formatted(
                         commit(),
                         LocalDate.now(),
