@@ -183,11 +183,12 @@ class StrainedJvmTest {
                 .redirectOutput(output.toFile())
                 .start();
         try {
-            // This only ends a child that hangs. Churn needs about two minutes, mostly for the protocol's timeouts.
+            // This only ends a child that hangs. Churn needs about two minutes.
             boolean hasEnded = child.waitFor(5, TimeUnit.MINUTES);
-            assertThat(hasEnded && child.exitValue() == 0)
-                    .as(Files.readString(output))
+            assertThat(hasEnded)
+                    .as("The child hangs: %s", Files.readString(output))
                     .isTrue();
+            assertThat(child.exitValue()).as(Files.readString(output)).isZero();
         } finally {
             child.destroyForcibly();
         }

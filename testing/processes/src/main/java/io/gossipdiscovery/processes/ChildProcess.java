@@ -59,7 +59,7 @@ public final class ChildProcess implements AutoCloseable {
     public static ChildProcess start(List<String> command, Consumer<String> output) {
         ChildProcess child = new ChildProcess(
                 new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT), Optional.empty());
-        withoutRecordingLookups(() -> read(child.process, output));
+        inBackground(() -> read(child.process, output));
         return child;
     }
 
@@ -164,7 +164,7 @@ public final class ChildProcess implements AutoCloseable {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
-    private static void withoutRecordingLookups(Runnable reading) {
+    private static void inBackground(Runnable reading) {
         Thread reader = new Thread(reading, "child-output");
         reader.setDaemon(true);
         reader.start();
@@ -179,7 +179,7 @@ public final class ChildProcess implements AutoCloseable {
                         throw new UncheckedIOException(e);
                     }
                 },
-                ChildProcess::withoutRecordingLookups);
+                ChildProcess::inBackground);
     }
 
     private static void read(Process process, Consumer<String> output) {

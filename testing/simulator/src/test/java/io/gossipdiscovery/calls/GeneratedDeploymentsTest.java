@@ -68,9 +68,9 @@ class GeneratedDeploymentsTest {
         assertThat(alike.average(moved)).isLessThanOrEqualTo(10);
     }
 
-    /** Only the calls that start before the first refusal is known can fail, if the rule allows another instance. */
+    /** Only the calls that start before the first refusal is known can fail. */
     @Test
-    void aStoppedInstanceCostsEachCallerOneCall() {
+    void aStoppedInstanceCostsEachCallerOneCallIfTheRuleAllowsAnother() {
         Results<Deployment> stopped = results.where(Deployment::hasStoppedInstances);
 
         assertThat(stopped.describe(it -> it.ours().repeatedRefusals > 0)).isEmpty();

@@ -81,6 +81,7 @@ class SeedsTest {
         }
     }
 
+    /** The delay exceeds the 500 ms for which the lookup of several seeds waits after the first answer. */
     @Test
     void aSlowNameOfAFileOrSrvSeedIsNotLeftOut() {
         SeedSource slow = () -> CompletableFuture.supplyAsync(

@@ -11,7 +11,7 @@ final class Relay implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 8, InetAddress.getByName("127.0.0.1"));
 
     Relay(Address node) throws IOException {
-        withoutRecordingLookups(() -> relay(server, node));
+        inBackground(() -> relay(server, node));
     }
 
     String address() {
@@ -27,8 +27,8 @@ final class Relay implements AutoCloseable {
         while (true) {
             Socket client = relay.accept();
             Socket node = new Socket(to.inet(), to.port());
-            withoutRecordingLookups(() -> copy(client, node));
-            withoutRecordingLookups(() -> copy(node, client));
+            inBackground(() -> copy(client, node));
+            inBackground(() -> copy(node, client));
         }
     }
 
@@ -38,7 +38,7 @@ final class Relay implements AutoCloseable {
         }
     }
 
-    private static void withoutRecordingLookups(SocketTask task) {
+    private static void inBackground(SocketTask task) {
         Thread thread = new Thread(() -> {
             try {
                 task.run();
