@@ -21,7 +21,6 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
-import org.springframework.cloud.context.environment.EnvironmentManager;
 import org.springframework.cloud.context.restart.RestartEndpoint;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -233,8 +232,9 @@ class ChangingRegistrationTest {
         assertThat(registered(shop).id()).isNotEqualTo(before.id());
     }
 
-    private static void change(ApplicationContext context, String name, String value) {
-        context.getBean(EnvironmentManager.class).setProperty(name, value);
+    private static void change(ConfigurableApplicationContext context, String name, String value) {
+        TestPropertyValues.of(Map.of(name, value)).applyTo(context);
+        context.publishEvent(new EnvironmentChangeEvent(context, Set.of(name)));
     }
 
     private static Instance registered(ApplicationContext context) {
