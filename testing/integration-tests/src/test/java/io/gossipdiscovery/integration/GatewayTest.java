@@ -45,6 +45,8 @@ import org.springframework.web.servlet.function.ServerResponse;
 @TestInstance(Lifecycle.PER_CLASS)
 class GatewayTest {
     private static final int CALLS = 20;
+    private static final String WEBFLUX_GATEWAY = "spring.cloud.gateway.server.webflux.enabled=true";
+    private static final String LOCATOR = "spring.cloud.gateway.server.webflux.discovery.locator.enabled=true";
     private static final String ROUTES = "spring.cloud.gateway.server.webflux.routes";
     private static final String EJECT_FOR_LONG = "gossip.discovery.load-balancer.ejection-time=1m";
 
@@ -54,26 +56,7 @@ class GatewayTest {
     @BeforeAll
     void start() {
         gateway = applications.start(
-                WebApplicationType.REACTIVE,
-                "gateway",
-                Gateway.class,
-                EJECT_FOR_LONG,
-                "spring.cloud.gateway.server.webflux.enabled=true",
-                "spring.cloud.gateway.server.webflux.discovery.locator.enabled=true",
-                ROUTES + "[0].id=with-filter",
-                ROUTES + "[0].uri=lb://hidden",
-                ROUTES + "[0].predicates[0]=Path=/hidden/api/**",
-                ROUTES + "[0].predicates[1]=Method=GET",
-                ROUTES + "[1].id=in-front",
-                ROUTES + "[1].uri=lb://first",
-                ROUTES + "[1].predicates[0]=Path=/first/**",
-                ROUTES + "[1].order=-1",
-                ROUTES + "[3].id=guard",
-                ROUTES + "[3].uri=no://op",
-                ROUTES + "[3].predicates[0]=Path=/*/secret/**",
-                ROUTES + "[2].id=similar",
-                ROUTES + "[2].uri=lb://first",
-                ROUTES + "[2].predicates[0]=Path=/firstly/**");
+                WebApplicationType.REACTIVE, "gateway", Gateway.class, EJECT_FOR_LONG, WEBFLUX_GATEWAY, LOCATOR);
     }
 
     @AfterAll
@@ -94,22 +77,43 @@ class GatewayTest {
     @Test
     @ExtendWith(OutputCaptureExtension.class)
     void aWrittenRouteThatTheLocatorHidesIsNamedOnce(CapturedOutput output) {
-        GossipDiscovery node = gateway.getBean(GossipNode.class).discovery();
+        // This gateway must start while the output is captured, because any located route hides "guard", even its own.
+        ConfigurableApplicationContext withRoutes = applications.start(
+                WebApplicationType.REACTIVE,
+                "gateway-with-routes",
+                Gateway.class,
+                WEBFLUX_GATEWAY,
+                LOCATOR,
+                ROUTES + "[0].id=with-filter",
+                ROUTES + "[0].uri=lb://hidden",
+                ROUTES + "[0].predicates[0]=Path=/hidden/api/**",
+                ROUTES + "[0].predicates[1]=Method=GET",
+                ROUTES + "[1].id=in-front",
+                ROUTES + "[1].uri=lb://first",
+                ROUTES + "[1].predicates[0]=Path=/first/**",
+                ROUTES + "[1].order=-1",
+                ROUTES + "[2].id=similar",
+                ROUTES + "[2].uri=lb://first",
+                ROUTES + "[2].predicates[0]=Path=/firstly/**",
+                ROUTES + "[3].id=guard",
+                ROUTES + "[3].uri=no://op",
+                ROUTES + "[3].predicates[0]=Path=/*/secret/**");
+        GossipDiscovery node = withRoutes.getBean(GossipNode.class).discovery();
         for (String service : List.of("hidden", "first", "last")) {
             node.register(Instance.of(service, service, "127.0.0.1", 1));
             await().atMost(LIMIT)
-                    .until(() -> gateway.getBean(RouteLocator.class)
+                    .until(() -> withRoutes
+                            .getBean(RouteLocator.class)
                             .getRoutes()
                             .any(it -> it.getId().endsWith("_" + service))
                             .block());
         }
 
         await().atMost(LIMIT)
-                .until(() -> output.getAll().contains("The route with-filter misses requests for /hidden/api/**"));
-        assertThat(output)
-                .containsOnlyOnce("The route with-filter")
-                .containsOnlyOnce("The route guard misses requests for /*/secret/**")
-                .doesNotContain("The route in-front", "The route similar");
+                .untilAsserted(() -> assertThat(output)
+                        .containsOnlyOnce("The route with-filter misses requests for /hidden/api/**")
+                        .containsOnlyOnce("The route guard misses requests for /*/secret/**")
+                        .doesNotContain("The route in-front", "The route similar"));
     }
 
     @Test
