@@ -86,7 +86,7 @@ class MessagingTest {
     void aSlowSubscriberLearnsThatEventsAreLost() {
         CountDownLatch end = new CountDownLatch(1);
         ExecutorService thread = Executors.newSingleThreadExecutor();
-        thread.execute(() -> awaitUninterruptibly(end));
+        thread.execute(() -> blockUntil(end));
         SubscriberQueue queue = new SubscriberQueue(thread, closed -> {});
         Queue<String> received = new ConcurrentLinkedQueue<>();
         queue.subscribe("test", event -> received.add("event " + event.number()));
@@ -149,7 +149,7 @@ class MessagingTest {
         GossipDiscovery[] all = three();
         CountDownLatch end = new CountDownLatch(1);
         all[0].messaging().respond("test", query -> {
-            awaitUninterruptibly(end);
+            blockUntil(end);
             return NOTHING;
         });
         all[1].messaging().respond("test", query -> new byte[Limits.PAYLOAD_BYTES]);
@@ -169,7 +169,7 @@ class MessagingTest {
                 .isInstanceOf(IllegalStateException.class);
     }
 
-    private static void awaitUninterruptibly(CountDownLatch end) {
+    private static void blockUntil(CountDownLatch end) {
         try {
             end.await();
         } catch (InterruptedException e) {

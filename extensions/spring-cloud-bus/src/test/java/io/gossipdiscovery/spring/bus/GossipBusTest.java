@@ -44,7 +44,7 @@ class GossipBusTest {
             .withPropertyValues(
                     "gossip.discovery.bind.port=0",
                     "gossip.discovery.seeds=",
-                    "management.endpoint.env.post.valid-keys-regex=.*",
+                    "management.endpoint.env.post.valid-keys-regex=payments.*",
                     "spring.cloud.bus.id=shop",
                     "spring.cloud.bus.trace.enabled=true");
 
