@@ -77,7 +77,8 @@ class GatewayTest {
     @Test
     @ExtendWith(OutputCaptureExtension.class)
     void aWrittenRouteThatTheLocatorHidesIsNamedOnce(CapturedOutput output) {
-        // This gateway must start while the output is captured, because any located route hides "guard", even its own.
+        // The warning about "guard" can appear as soon as the gateway discovers itself, so the capture must
+        // begin before the gateway starts.
         ConfigurableApplicationContext withRoutes = applications.start(
                 WebApplicationType.REACTIVE,
                 "gateway-with-routes",
@@ -111,7 +112,8 @@ class GatewayTest {
 
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(output)
-                        .containsOnlyOnce("The route with-filter misses requests for /hidden/api/**")
+                        .contains("The route with-filter misses requests for /hidden/api/**")
+                        .containsOnlyOnce("The route with-filter")
                         .containsOnlyOnce("The route guard misses requests for /*/secret/**")
                         .doesNotContain("The route in-front", "The route similar"));
     }

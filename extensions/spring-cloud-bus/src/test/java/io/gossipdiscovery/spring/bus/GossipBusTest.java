@@ -44,7 +44,8 @@ class GossipBusTest {
             .withPropertyValues(
                     "gossip.discovery.bind.port=0",
                     "gossip.discovery.seeds=",
-                    "management.endpoint.env.post.valid-keys-regex=payments.*",
+                    // Spring Cloud must accept every key, or it would hide a gap in our own checks.
+                    "management.endpoint.env.post.valid-keys-regex=.*",
                     "spring.cloud.bus.id=shop",
                     "spring.cloud.bus.trace.enabled=true");
 
