@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.integration.Callers.Caller;
 import io.gossipdiscovery.internal.calls.balancer.Balancer;
+import io.gossipdiscovery.internal.calls.balancer.CandidateSubset;
 import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import reactor.core.publisher.Mono;
 
 /** Each client and gateway, with the default settings, calls a sick and a healthy instance. */
 @TestInstance(Lifecycle.PER_CLASS)
@@ -77,6 +80,7 @@ class OutlierInstanceTest {
     @MethodSource("clients")
     void callsLeaveAnInstanceThatAnswersWithErrors(String client) {
         Caller caller = register(client, sick.port());
+        raiseTheUsualLatency(caller);
         sick.answerWith("500 Internal Server Error");
 
         for (int i = 0; i < CALLS; i++) {
@@ -122,16 +126,38 @@ class OutlierInstanceTest {
     }
 
     /**
+     * Reports one very long call to the healthy instance, so that no real call counts as slow. Otherwise, one pause of
+     * this JVM during a call would make that instance look overloaded, and the sick one would keep its share.
+     */
+    private void raiseTheUsualLatency(Caller caller) {
+        // A choice without a call creates the balancer and updates its instances.
+        LoadBalancerClientFactory factory = caller.application().getBean(LoadBalancerClientFactory.class);
+        Mono.from(factory.getInstance(SERVICE).choose()).block(LIMIT);
+
+        Balancer<ServiceInstance> balancer = balancerOf(caller);
+        long now = System.nanoTime();
+        ServiceInstance good = balancer.offer(CandidateSubset.ALL, now).stream()
+                .filter(it -> it.getPort() == healthy.port())
+                .findAny()
+                .orElseThrow();
+        balancer.start(good, now - Duration.ofDays(1).toNanos()).end(Outcome.SUCCESS, now);
+    }
+
+    private static Balancer<ServiceInstance> balancerOf(Caller caller) {
+        return caller.application()
+                .getBean(ServiceBalancers.class)
+                .balancer(SERVICE)
+                .orElseThrow()
+                .balancer();
+    }
+
+    /**
      * A pause of this JVM can make the healthy instance look too busy to take over, and only
      * further successes change that. No real calls run during this wait, so a long wait reports
      * some.
      */
     private void awaitAvoidance(Caller caller) {
-        Balancer<ServiceInstance> balancer = caller.application()
-                .getBean(ServiceBalancers.class)
-                .balancer(SERVICE)
-                .orElseThrow()
-                .balancer();
+        Balancer<ServiceInstance> balancer = balancerOf(caller);
         AtomicInteger polls = new AtomicInteger();
         until(() -> {
             long now = System.nanoTime();
