@@ -3,6 +3,7 @@ package io.gossipdiscovery.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.integration.Backend.Arrival;
+import io.gossipdiscovery.spring.internal.discovery.LbScheme;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,8 +12,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
@@ -23,6 +27,7 @@ import org.springframework.util.ClassUtils;
 
 /** Every client and both gateways send what they send with plain Spring Cloud, and exactly as often. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SameRequestsTest {
 
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
@@ -58,10 +63,32 @@ class SameRequestsTest {
     @ParameterizedTest
     @ValueSource(strings = {"RestTemplate", "WebFlux gateway"})
     void theBalancersFiltersAndInterceptorsAreThoseOfPlainSpringCloud(String client) {
+        List<String> expected =
+                new ArrayList<>(callHandlingOf(control.byName.get(client).application()));
+        // The only exception: these replace the scheme lb, for which Eureka's instances need no help.
+        expected.add(LbScheme.ForRestClient.class.getName());
+        expected.add(LbScheme.ForWebClient.class.getName());
+
         assertThat(callHandlingOf(ours.byName.get(client).application()))
                 .contains(RoundRobinLoadBalancer.class.getName())
-                .containsExactlyInAnyOrderElementsOf(
-                        callHandlingOf(control.byName.get(client).application()));
+                .containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    @Test
+    @Order(1) // a later test closes the servers
+    void theSchemeLbSendsTheSameRequestAsHttp() {
+        ours.register(first.port(), second.port());
+        ours.byName.forEach((name, caller) -> {
+            if (name.matches("(RestClient|RestTemplate|WebClient).*")) {
+                backends.forEach(it -> it.arrivals.clear());
+
+                assertThat(List.of("http", "lb", "LB")).as(name).allMatch(it -> caller.succeeds(it, "POST", "order"));
+
+                assertThat(backends.stream().flatMap(it -> it.arrivals.stream()).distinct())
+                        .as(name)
+                        .hasSize(1);
+            }
+        });
     }
 
     /** Returns the classes of all beans that can touch a request. A proxy or a subclass has another name. */

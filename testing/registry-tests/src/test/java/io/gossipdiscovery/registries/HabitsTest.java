@@ -11,6 +11,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.processes.ChildProcess;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -41,6 +42,7 @@ import org.springframework.boot.web.servlet.support.SpringBootServletInitializer
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.event.InstancePreRegisteredEvent;
+import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancedExchangeFilterFunction;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.config.server.EnableConfigServer;
 import org.springframework.cloud.openfeign.EnableFeignClients;
@@ -52,6 +54,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.reactive.function.client.WebClient;
 
 /**
  * The same applications run with a real Eureka server and with gossip. They use only the API of
@@ -127,6 +131,20 @@ class HabitsTest {
             operate(shop, "refresh", Map.of());
             assertThat(shop.getEnvironment().getProperty("greeting")).isEqualTo("from the Config Server");
         }
+    }
+
+    @Test
+    void aClientMayWriteTheSchemeLb() {
+        RestClient blocking =
+                stock.getBean("loadBalanced", RestClient.Builder.class).build();
+        WebClient reactive = WebClient.builder()
+                .filter(stock.getBean(LoadBalancedExchangeFilterFunction.class))
+                .build();
+        URI url = URI.create("lb://stock/port?item=a%20b%2Fc");
+
+        assertThat(blocking.get().uri(url).retrieve().body(String.class)).isEqualTo("" + port(stock));
+        assertThat(reactive.get().uri(url).retrieve().bodyToMono(String.class).block(LIMIT))
+                .isEqualTo("" + port(stock));
     }
 
     @Test
