@@ -1,23 +1,24 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
-import java.util.Set;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.catalog.Router;
+import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 
 /**
  * Decides when to publish a heartbeat event. One follows each interval without any, because
  * applications rely on Eureka's periodic events, for example to reload routes from a database.
  *
  * <p>A change of the catalog causes a heartbeat at once. A gateway rebuilds all its routes for each
- * one, so further changes wait for the end of the interval. A service that had no instance at the
- * last heartbeat does not wait, because it has no route yet. Thread-safe.
+ * one, so further changes wait for the end of the interval, unless a service may be without a route. Thread-safe.
  */
 final class HeartbeatThrottle {
-    private final Supplier<Set<String>> services;
+    private final Router router;
     private final Executor afterInterval;
     private final Runnable heartbeat;
 
-    private Set<String> published = Set.of();
+    private CatalogSnapshot seen = CatalogSnapshot.empty();
     private long count;
     private boolean isPausing;
     private boolean isPostponed;
@@ -25,22 +26,40 @@ final class HeartbeatThrottle {
     /**
      * Creates a throttle that lets the first change pass, and is silent until then.
      *
-     * @param services returns the names of the services that have instances
+     * @param router selects the instances that the discovery client lists
      * @param afterInterval runs a task when an interval has passed
      */
-    HeartbeatThrottle(Supplier<Set<String>> services, Executor afterInterval, Runnable heartbeat) {
-        this.services = services;
+    HeartbeatThrottle(Router router, Executor afterInterval, Runnable heartbeat) {
+        this.router = router;
         this.afterInterval = afterInterval;
         this.heartbeat = heartbeat;
     }
 
     /** Reports a change of the catalog, whose heartbeat is postponed only if it may wait. */
-    synchronized void changed(boolean mayWait) {
-        isPostponed = mayWait && isPausing && published.containsAll(services.get());
+    synchronized void changed(CatalogSnapshot latest, boolean mayWait) {
+        isPostponed = mayWait
+                && isPausing
+                && latest.namesOf(latest.changedSince(seen)).stream().noneMatch(it -> mayLackRoute(it, latest));
+        seen = latest;
         if (!isPostponed) {
             publish();
             isPausing = true;
         }
+    }
+
+    /**
+     * Returns whether a service has instances now, but may have had none at some time since the previous change. A
+     * gateway reads the instances at a moment of its own choice, and drops the route if it finds none.
+     */
+    private boolean mayLackRoute(String service, CatalogSnapshot latest) {
+        List<CatalogEntry> before = router.select(seen, service).entries();
+        List<CatalogEntry> now = router.select(latest, service).entries();
+        // A watcher skips snapshots while it is busy. Each change of an instance replaces its entry, so an entry that
+        // is
+        // still the same object shows that the skipped snapshots had an instance too.
+        boolean mayHaveMissedGap = latest.version() > seen.version() + 1
+                && now.stream().noneMatch(it -> before.stream().anyMatch(old -> old == it));
+        return !now.isEmpty() && (before.isEmpty() || mayHaveMissedGap);
     }
 
     private synchronized void intervalEnded(long countAtStart) {
@@ -52,7 +71,6 @@ final class HeartbeatThrottle {
     }
 
     private void publish() {
-        published = services.get();
         heartbeat.run();
         long countAtStart = ++count;
         afterInterval.execute(() -> intervalEnded(countAtStart));
