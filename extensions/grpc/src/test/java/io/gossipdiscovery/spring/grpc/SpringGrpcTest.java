@@ -194,7 +194,7 @@ class SpringGrpcTest {
                         "spring.grpc.client.channel.orders.target=gossip:///orders",
                         "gossip.discovery.bind.address=127.0.0.1",
                         "gossip.discovery.bind.port=0",
-                        "gossip.discovery.shutdown.drain=20s", // for a slow machine
+                        "gossip.discovery.shutdown.drain=2s",
                         "gossip.discovery.cluster=" + seed.cluster(),
                         "gossip.discovery.seeds=" + seed.self().address())
                 .properties(settings)

@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.internal.registration;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.common.DaemonThreads;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Visibility;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -22,20 +21,18 @@ import org.springframework.core.env.Environment;
 /**
  * Keeps the web server open at shutdown until callers use other instances.
  *
- * <p>This bean announces this node's instances as draining, and waits until all nodes have received
- * that change. It then waits one more second for calls that have already been sent. The property
- * {@code shutdown.drain} limits the total time. If another instance of the same service is still
- * starting, the bean waits for all of that time.
+ * <p>This bean announces this node's instances as draining. If the cluster has other members, it then waits for all of
+ * {@code shutdown.drain}, although they usually acknowledge the change much sooner. A call that has already got its
+ * instance may still be waiting in the caller, for example for a pooled connection.
  */
 public final class ShutdownDrain implements SmartLifecycle {
-    private static final Duration LAST_CALLS = Duration.ofSeconds(1);
 
     private static final String PHASE_TIMEOUT = "spring.lifecycle.timeout-per-shutdown-phase";
     private static final Duration DEFAULT_PHASE_TIMEOUT = Duration.ofSeconds(30);
     private static final Logger log = LoggerFactory.getLogger(ShutdownDrain.class);
 
     private final GossipNode node;
-    private final Duration limit;
+    private final Duration duration;
     private final Environment environment;
     private final @Nullable GossipAutoServiceRegistration child;
     private volatile boolean running;
@@ -43,15 +40,18 @@ public final class ShutdownDrain implements SmartLifecycle {
     /**
      * Creates the bean that delays shutdown while callers switch to other instances.
      *
-     * @param limit maximum delay; 0 means no delay
+     * @param duration the delay; 0 means none
      * @param child in a child application context, the bean that registers that context's
      *     instances. Only those instances are then drained. Null in the context that owns the node
      */
     public ShutdownDrain(
-            GossipNode node, Duration limit, Environment environment, @Nullable GossipAutoServiceRegistration child) {
+            GossipNode node,
+            Duration duration,
+            Environment environment,
+            @Nullable GossipAutoServiceRegistration child) {
         this.child = child;
         this.node = node;
-        this.limit = limit;
+        this.duration = duration;
         this.environment = environment;
     }
 
@@ -83,38 +83,24 @@ public final class ShutdownDrain implements SmartLifecycle {
             return;
         }
         long start = System.nanoTime();
-        (child == null ? gossip.drain(limit) : gossip.awaitVisible(1, limit)).whenComplete((seen, e) -> {
-            Duration remainingDelay = e == null ? remainingDelay(gossip, start, seen) : Duration.ZERO;
-            ScheduledExecutorService timer = DaemonThreads.named("gossip-drain");
-            timer.schedule(() -> end(gossip, callback), remainingDelay.toNanos(), TimeUnit.NANOSECONDS);
-            timer.shutdown(); // the scheduled task still runs
-        });
+        (child == null ? gossip.drain(duration) : gossip.awaitVisible(1, duration))
+                .thenAccept(seen -> logAcknowledgement(seen, start));
+        boolean hasPeers =
+                gossip.members().stream().skip(1).anyMatch(it -> it.status().isLive());
+        ScheduledExecutorService timer = DaemonThreads.named("gossip-drain");
+        timer.schedule(() -> end(gossip, callback), hasPeers ? duration.toNanos() : 0, TimeUnit.NANOSECONDS);
+        timer.shutdown(); // the scheduled task still runs
     }
 
-    /**
-     * Returns how long to keep the web server open after announcing the shutdown.
-     *
-     * @param start {@link System#nanoTime} of the announcement
-     * @param seen how many nodes have confirmed it
-     */
-    private Duration remainingDelay(GossipDiscovery gossip, long start, Visibility seen) {
-        if (seen.members() == 0 || limit.isZero()) {
-            return Duration.ZERO;
+    private void logAcknowledgement(Visibility seen, long startNanos) {
+        if (seen.members() > 0 && !duration.isZero()) {
+            long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            log.atInfo()
+                    .addKeyValue("seen", seen.seen())
+                    .addKeyValue("members", seen.members())
+                    .addKeyValue("millis", millis)
+                    .log("Shutdown was acknowledged by {} nodes in {} ms", seen, millis);
         }
-        Duration passed = Duration.ofNanos(System.nanoTime() - start);
-        log.atInfo()
-                .addKeyValue("seen", seen.seen())
-                .addKeyValue("members", seen.members())
-                .addKeyValue("millis", passed.toMillis())
-                .log("Shutdown was acknowledged by {} nodes in {} ms", seen, passed.toMillis());
-        Duration remainingDelay = limit.minus(passed);
-        return isReplacementStarting(gossip) || remainingDelay.compareTo(LAST_CALLS) < 0 ? remainingDelay : LAST_CALLS;
-    }
-
-    private static boolean isReplacementStarting(GossipDiscovery gossip) {
-        return gossip.registered().stream()
-                .flatMap(own -> gossip.catalog().all(own.service()).stream())
-                .anyMatch(other -> other.instance().status() == InstanceStatus.STARTING);
     }
 
     /** Deregisters the instances and lets the shutdown continue. */
@@ -144,12 +130,12 @@ public final class ShutdownDrain implements SmartLifecycle {
     private void warnIfPhaseIsShorter() {
         Duration phase =
                 Binder.get(environment).bind(PHASE_TIMEOUT, Duration.class).orElse(DEFAULT_PHASE_TIMEOUT);
-        if (limit.compareTo(phase) > 0) {
+        if (duration.compareTo(phase) > 0) {
             log.warn(
                     "{}.shutdown.drain is {} ms, but {} limits draining to {} ms. Raise that timeout,"
                             + " or drain for a shorter time.",
                     GossipDiscoveryProperties.PREFIX,
-                    limit.toMillis(),
+                    duration.toMillis(),
                     PHASE_TIMEOUT,
                     phase.toMillis());
         }

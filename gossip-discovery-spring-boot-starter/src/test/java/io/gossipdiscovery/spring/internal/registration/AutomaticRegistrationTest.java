@@ -206,7 +206,7 @@ class AutomaticRegistrationTest {
     @Test
     void callersStopCallingBeforeTheWebServerStops() {
         ConfigurableApplicationContext caller = start("gossip.discovery.registration.enabled=false");
-        ConfigurableApplicationContext context = start("gossip.discovery.shutdown.drain=25s");
+        ConfigurableApplicationContext context = start("gossip.discovery.shutdown.drain=2s");
         awaitStatus(caller, InstanceStatus.UP);
 
         GossipNode others = caller.getBean(GossipNode.class);

@@ -73,7 +73,7 @@ class RepeatedStartTest {
     void anInstanceRegisteredInCodeIsDrained() {
         ConfigurableApplicationContext observer = applications.start("observer");
         ConfigurableApplicationContext worker = applications.start(
-                "worker", "spring.main.web-application-type=none", "gossip.discovery.shutdown.drain=20s");
+                "worker", "spring.main.web-application-type=none", "gossip.discovery.shutdown.drain=2s");
         registerByHand(worker);
         await().atMost(LIMIT).until(() -> ports(observer, "by-hand").equals(List.of(9090)));
         Catalog[] seen = new Catalog[1];
