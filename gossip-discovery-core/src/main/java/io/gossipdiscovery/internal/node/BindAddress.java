@@ -22,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.ServerSocketChannel;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +84,7 @@ final class BindAddress {
 
     private Address guess(List<String> seeds) {
         Optional<Address> towardsSeed =
-                OwnAddresses.addressesTowards(Seeds.lookUp(seeds)).stream().findFirst();
+                sourcesTowards(Seeds.lookUp(seeds)).stream().findFirst();
         isFamilyFixed = towardsSeed.isPresent();
         Address chosen = towardsSeed
                 .or(OwnAddresses::likeliestAddress)
@@ -100,6 +101,16 @@ final class BindAddress {
     }
 
     /**
+     * Returns this machine's addresses on the routes to other nodes. On 0.0.0.0, IPv4 comes first even if the JVM
+     * prefers IPv6, because some peers may have only IPv4.
+     */
+    private List<Address> sourcesTowards(List<Address> others) {
+        return OwnAddresses.addressesTowards(others).stream()
+                .sorted(Comparator.comparing(it -> address.isV4() && !it.isV4()))
+                .toList();
+    }
+
+    /**
      * Corrects an automatically chosen advertised address if the operating system routes to the
      * other nodes from a different local address. Only the first route that is found can change the
      * address family.
@@ -109,7 +120,7 @@ final class BindAddress {
      * @return whether the address has changed
      */
     synchronized boolean reconsider(List<Address> others, boolean isFinal) {
-        List<Address> sources = isGuess ? OwnAddresses.addressesTowards(others) : List.of();
+        List<Address> sources = isGuess ? sourcesTowards(others) : List.of();
         isGuess &= !isFinal;
         List<Address> sameFamily =
                 sources.stream().filter(it -> it.isV4() == advertised.isV4()).toList();

@@ -30,6 +30,7 @@ class AddressChoiceIT {
     private final StringBuffer log = new StringBuffer();
 
     private Path hosts;
+    private boolean prefersIpv6;
 
     @BeforeEach
     void connect(@TempDir Path folder) throws IOException {
@@ -116,6 +117,7 @@ class AddressChoiceIT {
         ip(node, "address add fd00::2/64 dev cluster nodad");
         Files.writeString(hosts, "fd00::1 seed.test\n");
 
+        prefersIpv6 = true;
         startPeer("fd00::1");
         startNode("--seed=seed.test");
 
@@ -132,6 +134,19 @@ class AddressChoiceIT {
 
         awaitInstanceAt("10.1.0.1", "10.1.0.2");
         assertThat(log).doesNotContain("Changed the advertised address");
+    }
+
+    @Test
+    void aJvmThatPrefersIpv6IsReachableForAPeerThatHasOnlyIpv4() throws IOException {
+        ip(node, "address add 10.1.0.2/24 dev cluster", "address add fd00::2/64 dev cluster nodad");
+        ip(peer, "address delete fd00::1/64 dev cluster");
+        Files.writeString(hosts, "10.1.0.1 seed.test\n10.1.0.2 seed.test\nfd00::2 seed.test\n");
+        startPeer("10.1.0.1");
+        prefersIpv6 = true;
+
+        startNode("--seed=seed.test");
+
+        awaitInstanceAt("10.1.0.1", "10.1.0.2");
     }
 
     @Test
@@ -200,6 +215,7 @@ class AddressChoiceIT {
                 "-XX:+UseSerialGC",
                 "-Djdk.net.hosts.file=" + hosts,
                 "-Dsun.net.inetaddr.negative.ttl=0",
+                "-Djava.net.preferIPv6Addresses=" + prefersIpv6,
                 "-jar",
                 Sites.JAR.toAbsolutePath().toString()));
         command.addAll(arguments);
