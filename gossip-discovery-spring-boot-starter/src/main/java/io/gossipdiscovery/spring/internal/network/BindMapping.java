@@ -9,12 +9,12 @@ import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
+import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.util.ArrayList;
 import java.util.List;
 import org.springframework.cloud.commons.util.InetUtils;
 import org.springframework.cloud.commons.util.InetUtilsProperties;
@@ -59,7 +59,7 @@ public final class BindMapping {
     private BindConfig toConfig(List<String> seeds, InetUtilsProperties inetUtils) {
         requireUsable(BIND_ADDRESS, bound);
         Address advertised = advertised(inetUtils);
-        requireReachable(advertised, literals(seeds), seeds.size());
+        requireReachable(advertised, seeds);
         Integer port = properties.bind().port();
         int advertisedPort = properties.advertise().port();
         boolean isAdvertisedPort = advertisedPort >= 0 && advertisedPort <= 65535;
@@ -153,19 +153,19 @@ public final class BindMapping {
 
     /**
      * Throws if this node cannot exchange packets with any seed. Examples are an IPv4 node with
-     * IPv6 seeds, or a node on loopback with seeds on other machines.
-     *
-     * @param literals the seeds that are given as IP addresses
-     * @param seeds total number of seeds
+     * IPv6 seeds, or a node on loopback with seeds on other machines. Names are not checked, because their
+     * addresses may change.
      */
-    private void requireReachable(Address advertised, List<Address> literals, int seeds) {
-        if (literals.isEmpty() || literals.size() < seeds) {
+    private void requireReachable(Address advertised, List<String> seeds) {
+        Seeds parsed = Seeds.parse(seeds);
+        List<Address> literals = parsed.isLiteral() ? parsed.resolve() : List.of();
+        if (literals.isEmpty()) {
             return;
         }
         if (literals.stream().noneMatch(this::isReachableFromHere)) {
             throw new InvalidGossipPropertyException(
                     "gossip.discovery.seeds",
-                    "cannot be reached from " + BIND_ADDRESS + " " + bound.host() + ": " + literals,
+                    "cannot be reached from " + BIND_ADDRESS + " " + bound.host() + ": " + seeds,
                     "Use IPv4 for both or IPv6 for both.");
         }
         if (advertised.isLoopback() && literals.stream().noneMatch(BindMapping::isThisMachine)) {
@@ -175,7 +175,7 @@ public final class BindMapping {
                             + advertised.host()
                             + ", which only this machine can reach, but all gossip.discovery.seeds"
                             + " are on other machines: "
-                            + literals,
+                            + seeds,
                     "Set it to an address that the seeds can reach, and set gossip.discovery.security.key.");
         }
     }
@@ -188,18 +188,6 @@ public final class BindMapping {
     /** Returns whether a network interface of this machine has the IP address. */
     public static boolean isThisMachine(Address address) {
         return OwnAddresses.has(address);
-    }
-
-    private static List<Address> literals(List<String> seeds) {
-        List<Address> literals = new ArrayList<>();
-        for (String seed : seeds) {
-            try {
-                literals.add(Address.parse(seed));
-            } catch (IllegalArgumentException e) {
-                // Skip this seed, which is a host name or a file rather than an IP address.
-            }
-        }
-        return literals;
     }
 
     private static Address resolve(String property, String value) {
