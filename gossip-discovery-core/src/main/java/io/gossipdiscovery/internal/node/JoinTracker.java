@@ -69,13 +69,14 @@ public final class JoinTracker {
     }
 
     /**
-     * Returns whether this node has no seeds other than itself. Returns false if seeds are configured but none has
-     * resolved to an address, because one may still resolve later.
+     * Returns whether this node has no seeds other than itself. Returns false if a lookup is pending, or if seeds are
+     * configured but none has resolved to an address, because one may still resolve later.
      */
     private boolean hasNoOtherSeed(List<SeedLookup> lookups, Address self) {
         List<Address> found =
                 lookups.stream().flatMap(it -> it.addresses().stream()).toList();
-        return found.isEmpty() ? !hasConfiguredSeeds : found.stream().allMatch(self::equals);
+        return lookups.stream().noneMatch(SeedLookup::isPending)
+                && (found.isEmpty() ? !hasConfiguredSeeds : found.stream().allMatch(self::equals));
     }
 
     private static boolean isMissing(SeedLookup seed, List<Member> members) {

@@ -67,6 +67,16 @@ class JoinTrackerTest {
     }
 
     @Test
+    void aNodeThatHasFoundOnlyItselfKeepsSearchingWhileALookupIsPending() {
+        seeds = List.of(
+                seed(SELF), Seeds.parse(List.of("slow.example")).answers().get(0));
+
+        tracker.update(false, false);
+
+        assertThat(tracker.status().hasView()).isFalse();
+    }
+
+    @Test
     void aDeadSeedIsMissingButDoesNotUndoTheJoin() {
         tracker.update(false, true);
 

@@ -19,13 +19,20 @@ import java.util.stream.Collectors;
  */
 public record SeedLookup(String source, List<Address> addresses, String failure, boolean isAnyPort) {
 
+    private static final String PENDING = "no answer yet";
+
     static SeedLookup of(SeedSource source, List<Address> addresses, String failure) {
         return new SeedLookup(
                 source.toString(), addresses, failure, source instanceof HostSeed it && it.hasAnyDefaultPort());
     }
 
     static SeedLookup pending(SeedSource source) {
-        return of(source, List.of(), "no answer yet");
+        return of(source, List.of(), PENDING);
+    }
+
+    /** Returns whether the lookup has neither succeeded nor failed yet. */
+    public boolean isPending() {
+        return failure.equals(PENDING);
     }
 
     /** Returns the addresses that are still missing, given those that have been reached. */

@@ -47,7 +47,8 @@ final class JoinGate {
 
         /**
          * Returns whether any seed is missing from the member list for an unknown reason. A seed
-         * that refuses connections does not count, because it is evidently not running.
+         * that refuses connections does not count, because it is evidently not running. A seed
+         * whose lookup is pending counts until the node has found a cluster.
          */
         boolean hasUnexplainedSeed();
 

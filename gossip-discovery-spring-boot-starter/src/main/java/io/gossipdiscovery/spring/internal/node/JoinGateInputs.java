@@ -3,13 +3,14 @@ package io.gossipdiscovery.spring.internal.node;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
+import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.internal.node.JoinGate.ReadyNodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /**
  * Supplies the facts from which {@link JoinGate} decides whether a starting application may become
@@ -65,16 +66,24 @@ record JoinGateInputs(RunningNode node, List<String> readySeeds, boolean hasFall
 
     @Override
     public boolean hasUnexplainedSeed() {
-        // Resolve the seeds from the configuration again, because their cached addresses can be 30
-        // s old. Then add the cached addresses from SeedSource beans, which follow the configured
-        // seeds in the node's list.
-        List<String> configured = node.diagnostics().config().seeds();
-        return Stream.concat(
-                        Seeds.lookUpEach(configured).stream(),
-                        node.diagnostics().seeds().stream().skip(configured.size()))
-                .flatMap(seed -> seed.missingGroups(it -> !isSelf(it) && isMember(it)).stream())
-                .distinct()
-                .anyMatch(ports -> mayRunNode(ports, it -> isSelf(it) ? TcpProbe.Result.REFUSED : probe(it)));
+        List<SeedLookup> seeds = latestSeeds();
+        return !hasView() && seeds.stream().anyMatch(SeedLookup::isPending)
+                || seeds.stream()
+                        .flatMap(seed -> seed.missingGroups(it -> !isSelf(it) && isMember(it)).stream())
+                        .distinct()
+                        .anyMatch(ports -> mayRunNode(ports, it -> isSelf(it) ? TcpProbe.Result.REFUSED : probe(it)));
+    }
+
+    /**
+     * Resolves the configured seeds again, because the node's answers can be 30 s old. The node's answer is used for a
+     * name that is slow, and for the {@code SeedSource} beans, which follow the configured seeds in its list.
+     */
+    private List<SeedLookup> latestSeeds() {
+        List<SeedLookup> fresh = Seeds.lookUpEach(node.diagnostics().config().seeds());
+        List<SeedLookup> known = node.diagnostics().seeds();
+        return IntStream.range(0, known.size())
+                .mapToObj(i -> i < fresh.size() && !fresh.get(i).isPending() ? fresh.get(i) : known.get(i))
+                .toList();
     }
 
     /**

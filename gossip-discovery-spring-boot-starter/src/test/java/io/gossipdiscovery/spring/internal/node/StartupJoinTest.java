@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.Network;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.CommandLine;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -160,6 +164,34 @@ class StartupJoinTest {
 
         await().atMost(LIMIT).until(() -> output.getAll().contains("the other nodes cannot reach it at 203.0.113.7"));
         assertThat(run).isNotDone();
+    }
+
+    /** The other seed has an address at once, but runs no node. */
+    @Test
+    void aPendingLookupDelaysReadinessUntilAClusterIsFound() {
+        CompletableFuture<List<Address>> slowName = new CompletableFuture<>();
+        SeedSource slow = slowName::join;
+        NodeConfig config =
+                NodeConfig.local().cluster("test").bind("127.0.0.1", 0).seeds("127.0.0.1:1");
+        try (RunningNode peer = RunningNode.start(config);
+                RunningNode node = RunningNode.start(config, List.of(slow), Network.SOCKETS)) {
+            JoinGateInputs facts = new JoinGateInputs(node, List.of(), false);
+            JoinGate gate = new JoinGate(true, Duration.ZERO);
+            assertThat(gate.reasonToWait(new JoinGateInputs(peer, List.of(), false), Duration.ZERO))
+                    .isEmpty();
+            assertThat(gate.reasonToWait(facts, Duration.ZERO)).contains(JoinGate.Reason.SEEDS_SILENT);
+            assertThat(gate.reasonToWait(facts, JoinGate.SEED_WAIT)).isEmpty();
+
+            try (RunningNode other =
+                    RunningNode.start(config.seeds(node.self().address().toString()))) {
+                await().atMost(LIMIT).until(facts::hasView);
+
+                assertThat(node.members()).map(Member::id).contains(other.self());
+                assertThat(facts.hasUnexplainedSeed()).isFalse();
+            }
+        } finally {
+            slowName.complete(List.of());
+        }
     }
 
     @Test
