@@ -8,6 +8,8 @@ import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,20 +36,26 @@ class PeerSearchTest {
     }
 
     @Test
-    void eachSeedIsExplained() {
-        RunningNode other = nodes.startWith(config -> config.cluster("other"));
-        String stranger = other.self().address().toString();
+    void eachSeedIsExplained() throws IOException {
+        String stranger = nodes.startWith(config -> config.cluster("other"))
+                .self()
+                .address()
+                .toString();
         String gone = "127.0.0.1:1"; // never assigned as a free port
-        RunningNode node = nodes.startWith(config -> config.seeds(gone, stranger));
-        await("both reasons are known")
-                .until(
-                        node.diagnostics()::explainSeeds,
-                        actual -> actual.equals(List.of(
-                                gone + " (connection refused)",
-                                stranger
-                                        + " (connected, but no reply: it cannot reach this node at "
-                                        + node.self().address()
-                                        + ", or is not in this cluster)")));
+        try (ServerSocket program = new ServerSocket(0, 1000, InetAddress.getByName("127.0.0.1"))) {
+            String silent = "127.0.0.1:" + program.getLocalPort();
+            RunningNode node = nodes.startWith(config -> config.seeds(gone, silent, stranger));
+
+            await("all reasons are known")
+                    .untilAsserted(() -> assertThat(node.diagnostics().explainSeeds())
+                            .satisfiesExactly(
+                                    it -> assertThat(it).isEqualTo(gone + " (connection refused)"),
+                                    it -> assertThat(it)
+                                            .startsWith(
+                                                    silent + " (connected, but no reply: it cannot reach this node at "
+                                                            + node.self().address()),
+                                    it -> assertThat(it).startsWith(stranger + " (it has another cluster name")));
+        }
     }
 
     @Test

@@ -96,7 +96,7 @@ class MixedReleasesTest {
         PacketWriter writer = new PacketWriter(CLUSTER, 1400);
         writer.begin(STRANGER, 0, new Message.Ping(1, 1, 0));
         ByteBuffer altered = cipher(KEY).encrypt(TransportKind.UDP, writer.finish());
-        for (int at = 16; at < 19; at++) { // turns the three encrypted versions from 1 to 2
+        for (int at = 25; at < 28; at++) { // turns the three encrypted versions from 1 to 2
             altered.put(at, (byte) (altered.get(at) ^ 3));
         }
         try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress("127.0.0.1", 0))) {

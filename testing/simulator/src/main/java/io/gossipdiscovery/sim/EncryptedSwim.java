@@ -85,7 +85,7 @@ final class EncryptedSwim implements SwimProtocol.Factory {
 
         private ByteBuffer encrypt(TransportKind transport, ByteBuffer packet) {
             ByteBuffer encrypted = cipher.encrypt(transport, packet);
-            if (!nonces.add(encrypted.slice(12, 12))) {
+            if (!nonces.add(encrypted.slice(13, 12))) {
                 throw new IllegalStateException("A nonce is used twice");
             }
             return encrypted;

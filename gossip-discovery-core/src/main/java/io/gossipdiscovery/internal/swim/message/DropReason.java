@@ -10,10 +10,7 @@ public enum DropReason {
     FOREIGN,
     /** Comes from a node that has no wire version in common with this one. */
     VERSION,
-    /**
-     * The checksum does not match: the packet was altered in transit, or it is encrypted and
-     * belongs to a cluster with another name.
-     */
+    /** The checksum or the authentication tag does not match, so the packet was altered in transit. */
     CORRUPT,
     /** Not encrypted, although this node accepts only encrypted packets. */
     NOT_ENCRYPTED,

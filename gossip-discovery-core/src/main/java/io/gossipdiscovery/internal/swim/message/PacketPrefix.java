@@ -29,6 +29,19 @@ public final class PacketPrefix {
         return bytes.putInt(WireFormat.CHECKSUM_AT, Codec.checksum(bytes));
     }
 
+    /** Returns the last byte of the cluster tag, which is all that an encrypted packet shows of it. */
+    public byte shortClusterTag() {
+        return (byte) clusterTag;
+    }
+
+    /** Returns whether an unencrypted packet is intact, but has the tag of another cluster. */
+    public boolean isOfAnotherCluster(ByteBuffer packet) {
+        ByteBuffer bytes = packet.slice();
+        return bytes.limit() >= BYTES
+                && bytes.getLong(BYTES - Long.BYTES) != clusterTag
+                && bytes.getInt(WireFormat.CHECKSUM_AT) == Codec.checksum(bytes);
+    }
+
     /**
      * Returns the sender address stated in the packet header.
      *

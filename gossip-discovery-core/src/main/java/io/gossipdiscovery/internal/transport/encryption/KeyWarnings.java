@@ -1,14 +1,16 @@
 package io.gossipdiscovery.internal.transport.encryption;
 
+import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.Address;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Logs a warning when this node and a peer cannot decrypt each other's packets. Rate-limited,
+ * Logs a warning when this node and a peer have different keys or cluster names. Rate-limited,
  * because any sender can trigger it. Thread-safe.
  */
 public final class KeyWarnings {
@@ -18,10 +20,18 @@ public final class KeyWarnings {
     /** Maximum number of hosts warned about per {@link #REPEAT_NANOS}. Others are not logged. */
     private static final int MAX_HOSTS = 16;
 
+    /** How long a mismatch counts as current. A node that is alone tries its seeds far more often. */
+    private static final long CURRENT_NANOS = Duration.ofSeconds(30).toNanos();
+
+    /** The number of addresses whose mismatch is remembered. At the limit, the least recent one is forgotten. */
+    private static final int MAX_ADDRESSES = 256;
+
     private final Logger log;
 
-    /** The last warning per host. Ignores the port, which differs for each TCP connection. */
-    private final Map<String, Warning> warnings = new ConcurrentHashMap<>();
+    /** When each host was last warned about. Ignores the port, which differs for each TCP connection. */
+    private final Map<String, Long> warnedNanos = new ConcurrentHashMap<>();
+
+    private final Map<Address, Mismatch> latest = Collections.synchronizedMap(new LruMap<>(MAX_ADDRESSES));
 
     /**
      * Creates a reporter that logs warnings about packets that do not match this node's encryption
@@ -40,29 +50,23 @@ public final class KeyWarnings {
      * @param otherKey id of the key that the other node uses, 0 for none
      */
     public void keysDiffer(Address other, int ownKey, int otherKey, long nowNanos) {
-        warnings.values().removeIf(last -> nowNanos - last.nanos >= REPEAT_NANOS);
-        if (warnings.containsKey(other.host()) || warnings.size() >= MAX_HOSTS) {
-            return;
+        latest.put(other, new Mismatch(ownKey, otherKey, nowNanos));
+        warnedNanos.values().removeIf(last -> nowNanos - last >= REPEAT_NANOS);
+        if (warnedNanos.size() < MAX_HOSTS && warnedNanos.putIfAbsent(other.host(), nowNanos) == null) {
+            log.warn("Cannot exchange packets with {}: {}", other, text(ownKey, otherKey));
         }
-        String text = text(ownKey, otherKey);
-        warnings.put(other.host(), new Warning(other, text, nowNanos));
-        log.warn("Cannot exchange packets with {}: {}", other, text);
     }
 
-    /**
-     * Returns the key mismatch that was recently logged about this address, or null if none was.
-     */
+    /** Describes the current mismatch with the node at this address, or returns null if there is none. */
     public @Nullable String about(Address other, long nowNanos) {
-        Warning warning = warnings.get(other.host());
-        return warning != null && warning.other.equals(other) && nowNanos - warning.nanos < REPEAT_NANOS
-                ? warning.text
-                : null;
+        Mismatch it = latest.get(other);
+        return it != null && nowNanos - it.nanos < CURRENT_NANOS ? text(it.ownKey, it.otherKey) : null;
     }
 
     private static String text(int ownKey, int otherKey) {
         if (ownKey == otherKey) {
-            return "its key has the same id, so it probably has another cluster name. If both nodes belong together,"
-                    + " set the same cluster";
+            return (ownKey == 0 ? "it has" : "its key has the same id, so it probably has")
+                    + " another cluster name. If both nodes belong together, set the same cluster";
         }
         if (otherKey == 0) {
             return "it does not encrypt its packets. Set security.key there";
@@ -77,5 +81,5 @@ public final class KeyWarnings {
                 + "). Set the same security.key on all nodes";
     }
 
-    private record Warning(Address other, String text, long nanos) {}
+    private record Mismatch(int ownKey, int otherKey, long nanos) {}
 }

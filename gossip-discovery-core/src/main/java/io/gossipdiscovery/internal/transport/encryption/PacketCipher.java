@@ -27,11 +27,12 @@ import org.jspecify.annotations.Nullable;
  * Encrypts and decrypts the packets of one node with AES-256-GCM. Accepts each packet only once.
  *
  * <pre>
- * "GS" | key id (1 byte) | other keys (1) | session (16) | counter (4) | ciphertext | tag (12)
+ * "GS" | key id (1 byte) | other keys (1) | cluster (1) | session (16) | counter (4) | ciphertext | tag (12)
  * </pre>
  *
  * <p>The byte for the other keys is {@link KeyRing#otherIds}. During a key rotation, the two bytes
- * show whether the sender has the same list of keys as the receiver.
+ * show whether the sender has the same list of keys as the receiver. The byte for the cluster only
+ * tells a wrong cluster name from a damaged packet, because neither can be decrypted.
  *
  * <p>This format is the same in all wire versions. The versions are part of the ciphertext, so
  * nobody without the key can change them.
@@ -45,15 +46,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PacketCipher {
     /** Number of bytes that encryption adds to a packet. */
-    public static final int ADDED_BYTES = 22;
+    public static final int ADDED_BYTES = 23;
 
     /** The letters "GS", with which each encrypted packet starts. */
     static final short MAGIC = 0x4753;
 
-    private static final int HEADER_BYTES = 24;
+    private static final int HEADER_BYTES = 25;
     private static final int KEY_AT = 2;
     private static final int OTHER_KEYS_AT = 3;
-    private static final int SESSION_AT = 4;
+    private static final int CLUSTER_AT = 4;
+    private static final int SESSION_AT = 5;
+    private static final int REFUSAL_BYTES = 4;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 12;
 
@@ -157,6 +160,7 @@ public final class PacketCipher {
                 .putShort(MAGIC)
                 .put((byte) key.id())
                 .put((byte) own.otherIds())
+                .put(prefix.shortClusterTag())
                 .put(nonces.next(transport));
         packet.get(packet.position() + PacketPrefix.BYTES, encrypted, HEADER_BYTES, length);
         try {
@@ -179,6 +183,10 @@ public final class PacketCipher {
         if (!startsWith(packet, MAGIC)) {
             if (startsWith(packet, WireFormat.MAGIC) && !keys.acceptsPlain()) {
                 throw new InvalidPacketException(DropReason.NOT_ENCRYPTED);
+            }
+            // The packet reader would reject it too, but then the sender would get no refusal.
+            if (startsWith(packet, WireFormat.MAGIC) && prefix.isOfAnotherCluster(packet)) {
+                throw new InvalidPacketException(DropReason.CLUSTER);
             }
             // Not encrypted; the packet reader checks whether it is gossip.
             return packet;
@@ -206,11 +214,11 @@ public final class PacketCipher {
     }
 
     /**
-     * Builds the reply to a packet that this node cannot decrypt. The reply carries only the id of
+     * Builds the reply to a packet with another key or cluster name. The reply carries only the id of
      * this node's key, so that the sender can log the key mismatch.
      */
     public ByteBuffer refusal() {
-        return ByteBuffer.allocate(SESSION_AT)
+        return ByteBuffer.allocate(REFUSAL_BYTES)
                 .putShort(MAGIC)
                 .put((byte) keys.first().id())
                 .put((byte) 0)
@@ -219,12 +227,12 @@ public final class PacketCipher {
 
     /** Returns whether the packet is a peer's notice that it cannot decrypt this node's packets. */
     public static boolean isRefusal(ByteBuffer packet) {
-        return packet.remaining() == SESSION_AT && startsWith(packet, MAGIC);
+        return packet.remaining() == REFUSAL_BYTES && startsWith(packet, MAGIC);
     }
 
     /** Returns the id of the key that encrypted the packet, or 0 for an unencrypted packet. */
     public static int keyId(ByteBuffer packet) {
-        return packet.remaining() >= SESSION_AT && startsWith(packet, MAGIC)
+        return packet.remaining() >= REFUSAL_BYTES && startsWith(packet, MAGIC)
                 ? packet.get(packet.position() + KEY_AT) & 0xff
                 : 0;
     }
@@ -242,6 +250,9 @@ public final class PacketCipher {
         DropReason reason = DropReason.UNKNOWN_KEY;
         for (EncryptionKey key : keys.keys()) {
             if (key.id() == (encrypted[KEY_AT] & 0xff)) {
+                if (encrypted[CLUSTER_AT] != prefix.shortClusterTag()) {
+                    throw new InvalidPacketException(DropReason.CLUSTER);
+                }
                 try {
                     SessionKey sessionKey = sessionKeys.get(key, sessionOf(encrypted), cached);
                     init(decryption, Cipher.DECRYPT_MODE, sessionKey, transport, encrypted);

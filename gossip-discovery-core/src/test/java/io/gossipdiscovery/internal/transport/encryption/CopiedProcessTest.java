@@ -44,7 +44,7 @@ class CopiedProcessTest {
             for (TransportKind transport : List.of(TCP, UDP)) {
                 for (Sender sender : List.of(original, copy)) {
                     ByteBuffer packet = sender.send(transport);
-                    assertThat(nonces.add(packet.slice(12, 12)))
+                    assertThat(nonces.add(packet.slice(13, 12)))
                             .as("the nonce is new")
                             .isTrue();
                     assertThat(receiver.decrypt(transport, packet)).isEqualTo(sender.packet);
@@ -80,7 +80,7 @@ class CopiedProcessTest {
     }
 
     private static long session(ByteBuffer packet) {
-        return packet.getLong(12);
+        return packet.getLong(13);
     }
 
     private static final class Sender {

@@ -25,6 +25,7 @@ class KeyWarningsTest {
         "0x5c, 0xa1, another key (its id is a1, not 5c). Set the same security.key",
         "0x5c, 0x00, does not encrypt its packets. Set security.key there",
         "0x00, 0xa1, this node has no key. Set security.key here",
+        "0x00, 0x00, it has another cluster name",
         "0x5c, 0x5c, another cluster name"
     })
     void eachWarningNamesTheSetting(int ownKey, int otherKey, String text) {
@@ -41,6 +42,7 @@ class KeyWarningsTest {
             warnings.keysDiffer(OTHER.withPort(port), 1, 2, 0);
         }
         assertThat(lines).hasSize(1);
+        assertThat(warnings.about(OTHER.withPort(99), 0)).isNotNull();
 
         warnings.keysDiffer(OTHER, 1, 2, Duration.ofMinutes(10).toNanos());
         assertThat(lines).hasSize(2);
@@ -55,6 +57,6 @@ class KeyWarningsTest {
 
         Address later = Address.parse("10.0.1.1:7946");
         warnings.keysDiffer(later, 1, 2, Duration.ofMinutes(10).toNanos());
-        assertThat(warnings.about(later, Duration.ofMinutes(10).toNanos())).isNotNull();
+        assertThat(lines).hasSize(17);
     }
 }

@@ -119,7 +119,7 @@ class PacketCipherTest {
         ByteBuffer encrypted = sender.encrypt(TransportKind.UDP, packet);
         assertRejected(DropReason.UNKNOWN_KEY, cipher("shop", NEW), encrypted);
         assertRejected(DropReason.UNKNOWN_KEY, cipher("shop"), encrypted);
-        assertRejected(DropReason.CORRUPT, cipher("bank", OLD), encrypted);
+        assertRejected(DropReason.CLUSTER, cipher("bank", OLD), encrypted);
         assertRejected(DropReason.NOT_ENCRYPTED, receiver, packet);
     }
 

@@ -67,7 +67,7 @@ class ReadOnlyClientCipherTest {
     void aReaderCannotUseUpThePacketNumbersOfAMember() {
         ByteBuffer real = cipher(7, KEY).encrypt(TCP, packet());
         ByteBuffer forged = cipher(7, READ_ONLY).encrypt(TCP, packet());
-        assertThat(forged.slice(4, Nonces.BYTES)).isEqualTo(real.slice(4, Nonces.BYTES));
+        assertThat(forged.slice(5, Nonces.BYTES)).isEqualTo(real.slice(5, Nonces.BYTES));
 
         assertThat(answer(forged)).hasSize(1);
 
