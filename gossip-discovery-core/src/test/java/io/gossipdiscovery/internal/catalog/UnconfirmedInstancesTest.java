@@ -30,12 +30,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node does with the instances of members that it has lost. Member 1 is the node itself. */
 class UnconfirmedInstancesTest {
     private static final Duration A_MOMENT = Duration.ofMillis(1100);
     private static final Duration STEP = Duration.ofMillis(100);
     private static final Duration A_WHILE = Duration.ofSeconds(10);
+
+    /** How long Eureka lists an instance that sends no heartbeat. */
+    private static final Duration LEASE = Duration.ofSeconds(90);
 
     private final CatalogKeeper keeper = new CatalogKeeper();
     private final Map<Integer, Member> members = new TreeMap<>();
@@ -78,28 +83,109 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void timeoutsStopCallsButDoNotRemoveAnInstanceWhileTheNodeIsIsolated() {
+    void timeoutsDoNotRemoveAnInstanceWhileTheNodeIsIsolated() {
         lose(2);
         setPorts(Result.NO_REPLY, 2);
-        pass(A_WHILE);
-        assertThat(called()).isEmpty();
 
-        setPorts(Result.ACCEPTED, 2);
-        pass(A_MOMENT);
+        pass(Duration.ofHours(1));
 
         assertThat(called()).containsExactly("2");
     }
 
     @Test
-    void timeoutsRemoveAnInstanceIfOtherPortsAreReachable() {
+    void aSilentInstanceGetsNoCallsBesideABetterOneAndIsRemovedAfter90Seconds() {
         lose(2, 3);
         setPorts(Result.NO_REPLY, 2);
-        pass(A_WHILE);
+        pass(A_MOMENT);
+        assertThat(keeper.catalog().select("orders").candidates()).hasSize(1);
+        pass(LEASE);
 
         setPorts(Result.ACCEPTED, 2);
         pass(A_WHILE);
 
         assertThat(called()).containsExactly("3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theOnlyInstanceStaysListedFor90SecondsOfSilence(boolean isCalled) {
+        isCalling = isCalled;
+        addPeer();
+        setPorts(Result.NO_REPLY, 2);
+        lose(2);
+
+        pass(LEASE.minusSeconds(2));
+        assertThat(called()).containsExactly("2");
+        assertThat(keeper.catalog().select("orders").isLastResort()).isTrue();
+
+        pass(Duration.ofSeconds(2));
+        assertThat(keeper.catalog().services()).isEmpty();
+        assertThat(keeper.waitNanos()).isEmpty();
+    }
+
+    @Test
+    void anAnswerStartsThe90SecondsAgain() {
+        addPeer();
+        lose(2);
+
+        for (int round = 0; round < 3; round++) {
+            setPorts(Result.NO_REPLY, 2);
+            pass(LEASE.minus(A_WHILE));
+            assertThat(called()).containsExactly("2");
+            setPorts(Result.ACCEPTED, 2);
+            pass(A_MOMENT);
+        }
+    }
+
+    @Test
+    void aSilentInstanceIsListedAsSoonAsItsSiblingStops() {
+        set(3, MemberStatus.ALIVE);
+        setPorts(Result.NO_REPLY, 2);
+        lose(2);
+        pass(A_WHILE);
+        assertThat(called()).containsExactly("3");
+
+        stop(3);
+
+        assertThat(called()).containsExactly("2");
+    }
+
+    @Test
+    void aSilentInstanceIsListedIfAFilterRejectsItsSibling() {
+        set(3, MemberStatus.ALIVE);
+        setPorts(Result.NO_REPLY, 2);
+        lose(2);
+
+        assertThat(keeper.catalog().select("orders", it -> it.id().equals("2")).instances())
+                .containsExactly(instance(2));
+        assertThat(keeper.catalog().select("orders", it -> false).instances()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SUSPECT", "DEAD"})
+    void aSilentInstanceLosesItsCallsAsSoonAsItRefuses(MemberStatus status) {
+        addPeer();
+        set(2, MemberStatus.ALIVE);
+        set(2, status);
+        setPorts(Result.NO_REPLY, 2);
+        pass(A_WHILE);
+        assertThat(called()).containsExactly("2");
+
+        setPorts(Result.REFUSED, 2);
+        pass(A_MOMENT);
+
+        assertThat(called()).isEmpty();
+    }
+
+    @Test
+    void aSilentInstanceIsRemovedAsSoonAsAnotherMemberTakesItsAddress() {
+        setPorts(Result.NO_REPLY, 2);
+        lose(2);
+
+        members.put(3, member(3, MemberStatus.ALIVE, List.of(instance(2).withService("mail"))));
+        update();
+
+        assertThat(keeper.catalog().services()).containsExactly("mail");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static io.gossipdiscovery.internal.common.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
@@ -35,7 +36,7 @@ class DeadInstancesTest {
     private volatile boolean isStopped;
 
     @Test
-    void onlyAnInstanceWhosePortAcceptsAConnectionIsKept() throws IOException {
+    void anInstanceIsKeptUnlessItsPortRefuses() throws IOException {
         try (ServerSocket running = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
                 Socket closed = new Socket()) {
             // The port of a client is reserved and refuses connections. If the socket were only
@@ -51,15 +52,18 @@ class DeadInstancesTest {
 
             isCut = true;
 
-            await("two are dropped")
-                    .until(caller::catalog, actual -> actual.services().size() < 2);
-            assertThat(caller.catalog().services()).containsExactly("running");
+            await("one is dropped")
+                    .until(caller::catalog, actual -> actual.services().size() < 3);
+            await("one is unreachable")
+                    .until(() -> caller.select("silent").entries().get(0).state() == InstanceState.UNREACHABLE);
+            assertThat(caller.catalog().services()).containsExactly("running", "silent");
             assertThat(caller.select("running").instances()).hasSize(1);
             assertThat(caller.select("running").isLastResort()).isTrue();
 
             isStopped = true;
 
-            await("the last is dropped").until(() -> caller.catalog().services().isEmpty());
+            await("the others are dropped")
+                    .until(() -> caller.catalog().services().isEmpty());
 
             isCut = false;
 
@@ -73,8 +77,8 @@ class DeadInstancesTest {
     }
 
     /**
-     * Real sockets. While the gossip is cut, nodes send nothing. The machine of "silent" never
-     * answers.
+     * Real sockets. While the gossip is cut, nodes send nothing. The machine of "silent" does not
+     * answer until the instances are stopped.
      */
     private final class Firewall implements Network {
         @Override
@@ -90,10 +94,10 @@ class DeadInstancesTest {
 
         @Override
         public void probe(PortCheckScheduler.Check check, PortProbe.Threads threads, PortProbe.Listener listener) {
-            if (check.target().host().equals("127.0.0.2")) {
-                listener.ended(TcpProbe.Result.NO_REPLY, null);
-            } else if (isStopped) {
+            if (isStopped) {
                 listener.ended(TcpProbe.Result.REFUSED, null);
+            } else if (check.target().host().equals("127.0.0.2")) {
+                listener.ended(TcpProbe.Result.NO_REPLY, null);
             } else {
                 SOCKETS.probe(check, threads, listener);
             }

@@ -9,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.catalog.PortCheckScheduler.InstanceCheck;
 import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -23,18 +25,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 
 /** Gossip knows machine N as 10.0.0.N, and the other registry knows it as host-N. */
 @Tag("slow")
 class InstanceListMergerTest {
+    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+
     private final InstanceLifetimes seen = new InstanceLifetimes();
     private InstanceListMerger merge = new InstanceListMerger(seen, false);
     private List<Member> members = List.of();
     private long nowNanos;
+
+    /** The result of each port check. */
+    private Result port = Result.LOCAL_ERROR;
 
     @Test
     void eachInstanceIsListedOnceAndAsTheOtherRegistryDescribesIt() {
@@ -232,6 +243,28 @@ class InstanceListMergerTest {
         assertThat(hosts((ServiceInstance[]) null)).containsExactly("10.0.0.1", "10.0.0.2");
     }
 
+    @ParameterizedTest
+    @CsvSource({"SUSPECT, STALLED", "SUSPECT, NO_REPLY", "DEAD, NO_REPLY"})
+    void aSilentInstanceYieldsToThoseOfTheOtherRegistry(MemberStatus node, Result check) {
+        Member silent = member(2, "b", UP);
+        gossip(new Member(silent.id(), node, 1, silent.metadata()));
+        port = check;
+
+        assertThat(hosts(their(2, "b"))).containsExactly("host-2");
+        assertThat(hosts(their(1, null), their(2, "b"))).containsExactly("host-1");
+        assertThat(priorities(their(1, null), their(2, "b"))).containsExactly("host-1 HEALTHY", "host-2 LAST_RESORT");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SUSPECT", "DEAD"})
+    void anInstanceThatHasLostOnlyGossipKeepsItsShare(MemberStatus node) {
+        Member lost = member(2, "b", UP);
+        gossip(new Member(lost.id(), node, 1, lost.metadata()));
+        port = Result.ACCEPTED;
+
+        assertThat(hosts(their(1, null), their(2, "b"))).containsExactly("host-1", "host-2");
+    }
+
     private void gossip(Member... now) {
         members = List.of(now);
         seen.update(members, 0, nowNanos);
@@ -244,7 +277,9 @@ class InstanceListMergerTest {
                 .toList();
         CatalogKeeper keeper = new CatalogKeeper();
         keeper.update(alive, 0);
-        keeper.update(members, 0);
+        keeper.update(members, 0).select("stock"); // a suspect is checked only after a lookup
+        keeper.advance(SECOND).forEach(it -> keeper.checked((InstanceCheck) it, port, SECOND));
+        keeper.advance(SECOND);
         return keeper.catalog();
     }
 

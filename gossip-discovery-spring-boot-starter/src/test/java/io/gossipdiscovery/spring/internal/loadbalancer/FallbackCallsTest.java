@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.jayway.jsonpath.JsonPath;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.internal.calls.balancer.CandidateSubset;
 import io.gossipdiscovery.internal.node.NodeDiagnostics;
 import io.gossipdiscovery.model.ExternalState;
@@ -319,6 +320,22 @@ class FallbackCallsTest {
 
             peer.stopServing();
             await().atMost(LIMIT).until(() -> chosen(service).equals("fallback"));
+        }
+    }
+
+    @Test
+    void aSilentInstanceYieldsToTheFallback() throws IOException {
+        try (FullBacklog paused = new FullBacklog();
+                Provider peer = peer()) {
+            peer.node.discovery().register(instance.withPort(paused.port()));
+            await().atMost(LIMIT).until(() -> chosen(service).equals("pod"));
+
+            peer.node.close();
+
+            await().atMost(LIMIT)
+                    .until(() -> node(caller).select(service).entries().get(0).state() == InstanceState.UNREACHABLE);
+            await().atMost(LIMIT).until(() -> chosen(service).equals("fallback"));
+            assertThat(Stream.generate(() -> call(caller)).limit(10)).containsOnly("platform");
         }
     }
 

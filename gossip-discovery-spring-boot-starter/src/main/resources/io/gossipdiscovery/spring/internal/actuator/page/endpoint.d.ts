@@ -241,6 +241,7 @@ export type InstanceState =
     | 'UNCONFIRMED'
     | 'SITE_DISCONNECTED'
     | 'UNREACHABLE'
+    | 'REFUSING_CONNECTIONS'
     | 'NO_PORT'
     | 'FILTERED'
     | 'STANDBY'

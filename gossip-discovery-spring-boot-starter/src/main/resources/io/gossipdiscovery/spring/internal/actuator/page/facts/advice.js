@@ -62,7 +62,7 @@ export function whereToLook(it, { cluster, report }, steps) {
         return [{ isCause: true, text: placeOfExternal(it, it.registrar.name) }];
     }
     const cause = { isCause: true, text: placeToLook(it, cluster) };
-    if (!['DEAD', 'SUSPECT', 'FROZEN', 'UNREACHABLE'].includes(it.state)) {
+    if (!['DEAD', 'SUSPECT', 'FROZEN', 'UNREACHABLE', 'REFUSING_CONNECTIONS'].includes(it.state)) {
         return [cause];
     }
     return [cause, lookAtZone(it, cluster), lookAtThisNode(report.self, steps)].filter(hint => hint !== undefined);

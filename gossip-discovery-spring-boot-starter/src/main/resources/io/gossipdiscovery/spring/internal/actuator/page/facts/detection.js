@@ -32,7 +32,7 @@ export function findPhases(it, steps, now) {
     const probe = steps.find(step => step.kind === 'NO_REPLY');
     const suspected = steps.find(step => step.kind === 'SUSPECTED');
     const died = steps.findLast(step => step.kind === 'DECLARED_DEAD');
-    if (!suspected || !['DEAD', 'SUSPECT', 'FROZEN', 'UNREACHABLE'].includes(it.state)) {
+    if (!suspected || !['DEAD', 'SUSPECT', 'FROZEN', 'UNREACHABLE', 'REFUSING_CONNECTIONS'].includes(it.state)) {
         return [];
     }
     const phases = [{ name: 'suspect, not called', color: 'caution', millis: (died?.at ?? now) - suspected.at }];

@@ -23,6 +23,7 @@ const REASONS = {
     SITE_DISCONNECTED: 'kept as a last resort, because the site is disconnected',
     SITE_DRAINED: 'kept as a last resort, because the site is drained',
     UNREACHABLE: 'not called, because a check could not connect',
+    REFUSING_CONNECTIONS: 'not called, because it refuses connections',
     EJECTED: 'ejected by this application',
     FAILING: 'not called, because most calls have failed',
     FILTERED: 'excluded by an InstanceFilter',

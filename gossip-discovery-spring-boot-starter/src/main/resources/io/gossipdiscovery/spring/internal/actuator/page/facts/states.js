@@ -27,6 +27,7 @@ export const STATES = {
     SUSPECT: { label: 'suspect', shape: 'suspect', isNotReplying: true },
     FROZEN: { label: 'frozen', shape: 'frozen', isNotReplying: true },
     UNREACHABLE: { label: 'unreachable', shape: 'suspect', isNotReplying: true },
+    REFUSING_CONNECTIONS: { label: 'refusing connections', shape: 'suspect', isNotReplying: true },
     DOWN: { label: 'down', shape: 'down', isDownOrDead: true },
     DEAD: { label: 'dead', shape: 'dead', isDownOrDead: true },
 };
@@ -144,6 +145,7 @@ function stateReasonText(instances, now) {
         case 'SITE_DISCONNECTED':
             return 'No link to the site works.';
         case 'UNREACHABLE':
+        case 'REFUSING_CONNECTIONS':
             return `${first.registrar ? 'Not confirmed by any member.' : suspicionText(instances, now)} A check could not connect to the port.`;
         case 'FROZEN': {
             const accepts = isOne ? 'Accepts connections but has' : 'Accept connections but have';
