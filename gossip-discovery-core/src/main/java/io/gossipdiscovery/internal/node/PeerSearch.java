@@ -1,17 +1,22 @@
 package io.gossipdiscovery.internal.node;
 
+import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.supervisor.ProtocolRuntime;
 import io.gossipdiscovery.internal.report.history.IncompatiblePeerLogger;
 import io.gossipdiscovery.internal.transport.encryption.KeyWarnings;
+import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.ProblemKind;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -32,6 +37,9 @@ final class PeerSearch {
     /** A node that has no peers this long after its start logs a warning. */
     private static final long WARN_SECONDS = 10;
 
+    /** How long after the start the silence of configured seeds becomes a problem. */
+    static final Duration SILENCE = Duration.ofSeconds(30);
+
     /** Maximum number of addresses whose join failure is recorded. Further failures are ignored. */
     private static final int MAX_FAILURES = 256;
 
@@ -47,6 +55,7 @@ final class PeerSearch {
     private final KeyWarnings keyWarnings;
     private final IncompatiblePeerLogger versionConflicts;
     private final Map<Address, String> failures = new ConcurrentHashMap<>();
+    private final long startNanos = System.nanoTime();
     private @Nullable Future<?> nextLookup; // used on the background thread
 
     PeerSearch(NodeConfig config, Seeds seeds, NodeView view, NodeExecutors threads, KeyWarnings keyWarnings) {
@@ -138,12 +147,51 @@ final class PeerSearch {
     }
 
     private String reason(Address address) {
-        String conflict = versionConflicts.about(address);
-        if (conflict != null) {
-            return conflict;
+        return rejection(address).orElseGet(() -> failures.getOrDefault(address, "no reply"));
+    }
+
+    /** Returns why the node at an address rejects this one, if it does. */
+    private Optional<String> rejection(Address address) {
+        return Optional.ofNullable(versionConflicts.about(address))
+                .or(() -> Optional.ofNullable(keyWarnings.about(address, System.nanoTime())));
+    }
+
+    /**
+     * Returns the problem of a node that has not joined. A rejection is one at once. Silence becomes one later, and only
+     * if the seeds were chosen by the user, because the default ports are silent whenever an application runs alone.
+     */
+    Optional<Problem> problem(long nowNanos) {
+        for (Address seed : addresses()) {
+            Optional<String> rejection = rejection(seed);
+            if (rejection.isPresent()) {
+                return notJoined(true, "The seed %s rejects it: %s.".formatted(seed, rejection.get()));
+            }
         }
-        String keyWarning = keyWarnings.about(address, System.nanoTime());
-        return keyWarning != null ? keyWarning : failures.getOrDefault(address, "no reply");
+        List<String> tried = nowNanos - startNanos < SILENCE.toNanos() || hasDefaultSeeds() ? List.of() : explain();
+        return tried.isEmpty()
+                ? Optional.empty()
+                : notJoined(
+                        false,
+                        "No seed has answered, which is normal for the first node of a cluster. Tried %s. %s"
+                                .formatted(String.join(", ", tried), advice()));
+    }
+
+    private Optional<Problem> notJoined(boolean isRejected, String detail) {
+        String summary = "This node has not joined the cluster '%s'.".formatted(config.cluster());
+        return Optional.of(
+                new Problem(ProblemKind.NOT_JOINED, view.self().address().toString(), isRejected, summary, detail));
+    }
+
+    private boolean hasDefaultSeeds() {
+        List<String> sources = seeds.answers().stream().map(SeedLookup::source).toList();
+        return sources.equals(DefaultSeeds.of(view.self().address()));
+    }
+
+    private String advice() {
+        boolean areSeedsHere = !addresses().isEmpty() && seeds.isLoopback();
+        return view.self().address().isLoopback() && !areSeedsHere
+                ? "This node listens on loopback, so it cannot join nodes on other machines. To allow that, set bind.address to 0.0.0.0."
+                : "Check the settings seeds and cluster, and open the port of each node for UDP and TCP.";
     }
 
     private void warnIfAlone(int port) {
@@ -166,11 +214,11 @@ final class PeerSearch {
                     portConflict(port));
         } else {
             log.warn(
-                    "Found no other node of cluster '{}' yet. Tried {}.{} Check the settings seeds and"
-                            + " cluster, and open the port of each node for UDP and TCP.",
+                    "Found no other node of cluster '{}' yet. Tried {}.{} {}",
                     config.cluster(),
                     String.join(", ", tried),
-                    portConflict(port));
+                    portConflict(port),
+                    advice());
         }
     }
 

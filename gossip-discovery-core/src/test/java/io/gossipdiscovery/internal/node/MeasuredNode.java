@@ -41,6 +41,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.TreeMap;
@@ -103,7 +104,7 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
         this.instances = instances;
         self = id(number);
         history = new History(self, () -> Instant.EPOCH.plusNanos(now), () -> 0, it -> {});
-        problems = new ProblemMonitor(state, history, () -> {});
+        problems = new ProblemMonitor(state, history, any -> Optional.empty(), () -> {});
         decoder = new MemberDecoder(self.address(), List.<SwimListener>of(state, history)::forEach);
         swim = new Swim(self, CONFIG, WireVersions.CURRENT, RecordCodec.HINTS, new Random(number), this, decoder);
         handle(() -> swim.start(now, List.of()));

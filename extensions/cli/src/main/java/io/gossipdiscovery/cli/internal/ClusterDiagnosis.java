@@ -62,7 +62,7 @@ public record ClusterDiagnosis(
         Predicate<String> isIt = service::equalsIgnoreCase;
         List<Problem> problems = diagnosis.stream()
                 .filter(it -> it.kind() == ProblemKind.CALLS_UNKNOWN
-                        || it.kind() == ProblemKind.NODE_IMPAIRED
+                        || isAboutThisNode(it)
                         || it.services().stream().anyMatch(isIt)
                         || it.affected().stream().anyMatch(isIt))
                 .toList();
@@ -98,7 +98,11 @@ public record ClusterDiagnosis(
     private static String line(Problem problem) {
         String text = problem.text();
         // The text says "this node", but the user has not chosen the node that answers.
-        return problem.kind() == ProblemKind.NODE_IMPAIRED ? problem.subject() + ": " + text : text;
+        return isAboutThisNode(problem) ? problem.subject() + ": " + text : text;
+    }
+
+    private static boolean isAboutThisNode(Problem problem) {
+        return problem.kind() == ProblemKind.NODE_IMPAIRED || problem.kind() == ProblemKind.NOT_JOINED;
     }
 
     public List<Edge> edges() {

@@ -328,6 +328,7 @@ export interface Problem {
 
 export type ProblemKind =
     | 'NODE_IMPAIRED'
+    | 'NOT_JOINED'
     | 'CALLER_FAILS'
     | 'CALLS_FAIL'
     | 'INSTANCES_FAIL'

@@ -1,0 +1,125 @@
+package io.gossipdiscovery.internal.node;
+
+import static io.gossipdiscovery.internal.common.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
+import io.gossipdiscovery.internal.transport.seeds.Seeds;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.ProblemKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A node that cannot join says why. */
+class JoinProblemTest {
+    private static final NodeConfig CONFIG = NodeConfig.local().cluster("test").bind("127.0.0.1", 0);
+
+    /** Is never assigned as a free port. */
+    private static final String GONE = "127.0.0.1:1";
+
+    private final List<Node> nodes = new ArrayList<>();
+
+    @AfterEach
+    void close() {
+        nodes.forEach(Node::close);
+    }
+
+    /** The node is in the cluster "test". A letter stands for a key. */
+    @ParameterizedTest
+    @CsvSource({
+        "A, B, test,  unknown_key,   it encrypts with another key",
+        "A,  , test,  unknown_key,   it does not encrypt",
+        " , A, test,  not_encrypted, this node has no key",
+        "A, A, other, cluster,       another cluster name",
+        " ,  , other, cluster,       another cluster name"
+    })
+    void aRejectionIsAProblemAtOnce(String ownKey, String seedKey, String seedCluster, String counter, String reason) {
+        Node seed = start(withKey(seedKey).cluster(seedCluster));
+        long before = System.nanoTime();
+        Node node = start(withKey(ownKey).seeds(GONE, address(seed).toString()));
+
+        await("the node is rejected").until(() -> node.joinProblem(before).isPresent());
+
+        Problem problem = node.joinProblem(before).orElseThrow();
+        assertThat(problem.kind()).isEqualTo(ProblemKind.NOT_JOINED);
+        assertThat(problem.severity()).isEqualTo(Problem.Severity.CRITICAL);
+        assertThat(problem.detail()).contains(address(seed) + " rejects it", reason);
+        await("it is listed").until(() -> node.problems().problems().contains(problem));
+        assertThat(seed.counters().snapshot().get("rejected." + counter)).isPositive();
+        assertThat(seed.counters().snapshot().get("rejected.corrupt")).isZero();
+        assertThat(later(seed)).isEmpty();
+    }
+
+    @Test
+    void silenceBecomesAProblemLaterAndEndsWithTheJoin() {
+        AtomicReference<Address> seed = new AtomicReference<>(Address.parse(GONE));
+        long before = System.nanoTime();
+        Node node = start(CONFIG, () -> List.of(seed.get()));
+        await("the seed is known").until(() -> node.explainSeeds().toString().contains(GONE));
+
+        assertThat(node.joinProblem(before + PeerSearch.SILENCE.toNanos() - 1)).isEmpty();
+        Problem problem = later(node).orElseThrow();
+        assertThat(problem.severity()).isEqualTo(Problem.Severity.WARNING);
+        assertThat(problem.detail())
+                .contains("normal for the first node", GONE, "Check the settings seeds")
+                .doesNotContain("bind.address");
+
+        Node peer = start(CONFIG);
+        seed.set(address(peer));
+        await("the node joins").until(() -> node.joined().isDone());
+        assertThat(later(node)).isEmpty();
+
+        peer.close();
+        await("the peer is dead").until(() -> node.view().peers() == 0);
+        assertThat(later(node)).isEmpty();
+    }
+
+    /** A socket on loopback sends nothing to this address, which is reserved for documentation. */
+    @Test
+    void aNodeOnLoopbackWhoseSeedIsElsewhereNamesTheBindAddress() {
+        Node node = start(CONFIG, () -> List.of(Address.parse("203.0.113.7:7946")));
+        await("the seed is known").until(() -> node.explainSeeds().toString().contains("203.0.113.7"));
+
+        assertThat(later(node).orElseThrow().detail()).contains("bind.address").doesNotContain("open the port");
+    }
+
+    @Test
+    void aNodeWithoutSeedsHasNoProblem() {
+        assertThat(later(start(CONFIG))).isEmpty();
+    }
+
+    /** A node that happens to run on this machine would reject this one, which is another problem. */
+    @Test
+    void theSilenceOfTheDefaultSeedsIsNoProblem() {
+        Node node = start(CONFIG.seeds(DefaultSeeds.of(Address.parse(GONE))));
+
+        assertThat(later(node).filter(it -> !it.affectsCalls())).isEmpty();
+    }
+
+    private static Optional<Problem> later(Node node) {
+        return node.joinProblem(System.nanoTime() + PeerSearch.SILENCE.toNanos());
+    }
+
+    private static NodeConfig withKey(String letter) {
+        return letter == null ? CONFIG : CONFIG.key(letter.repeat(42) + "A=");
+    }
+
+    private static Address address(Node node) {
+        return node.view().self().address();
+    }
+
+    private Node start(NodeConfig config, SeedSource... moreSeeds) {
+        Node node = Node.start(config, Seeds.of(config.seeds(), List.of(moreSeeds)), Network.SOCKETS, List.of());
+        nodes.add(node);
+        return node;
+    }
+}

@@ -1,0 +1,116 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.jayway.jsonpath.JsonPath;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.internal.loadbalancer.FullBacklog;
+import io.gossipdiscovery.spring.node.GossipNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.web.client.RestClient;
+
+/** What the page, health and the meters of an application with the starter alone say while it cannot call others. */
+@Tag("slow")
+class OutageReportTest {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final NodeConfig PEER = NodeConfig.local().cluster("shop").bind("127.0.0.1", 0);
+
+    private final Applications applications = new Applications(
+            "gossip.discovery.cluster=shop",
+            "management.endpoints.web.exposure.include=gossip,health,prometheus",
+            "management.endpoint.health.show-details=always");
+    private ConfigurableApplicationContext shop;
+
+    @AfterEach
+    void close() {
+        applications.close();
+    }
+
+    @Test
+    void aSilentInstanceStaysListedButIsReportedAsAnOutage() throws IOException {
+        shop = applications.start("shop");
+        DiscoveryClient discovery = shop.getBean(DiscoveryClient.class);
+        LoadBalancerClient balancer = shop.getBean(LoadBalancerClient.class);
+        try (FullBacklog paused = new FullBacklog()) {
+            try (RunningNode stock = startPeer()) {
+                stock.register(Instance.of("stock", "stock-1", "127.0.0.1", paused.port()));
+                await().atMost(LIMIT).until(() -> balancer.choose("stock") != null);
+                assertThat(callableInstances()).isOne();
+            }
+
+            await().atMost(LIMIT).until(() -> callableInstances() == 0);
+
+            assertThat(discovery.getInstances("stock")).hasSize(1);
+            assertThat(balancer.choose("stock").getPort()).isEqualTo(paused.port());
+            assertThat(this.<String>read("gossip/services/stock", "state")).isEqualTo("NO_REPLY");
+            assertThat(this.<List<String>>read("gossip?calls=true", "$.diagnosis[?(@.severity == 'CRITICAL')].summary"))
+                    .containsExactly("stock has no healthy instance.");
+        }
+
+        await().atMost(LIMIT).until(() -> discovery.getInstances("stock").isEmpty());
+    }
+
+    @Test
+    void aRejectionIsAProblemUntilTheNodeJoins() {
+        try (RunningNode stranger = RunningNode.start(PEER.cluster("other"))) {
+            shop = applications.start(
+                    "shop", "gossip.discovery.seeds=" + stranger.self().address());
+
+            await().atMost(LIMIT).until(() -> MetersTest.read(shop, "gossip_problems", "not_joined") == 1);
+
+            assertThat(problemsInHealth())
+                    .singleElement()
+                    .asString()
+                    .contains("has not joined", "another cluster name");
+            assertThat(this.<String>read("health", "status")).isEqualTo("UP");
+            assertThat(this.<String>read("gossip?calls=true", "diagnosis[0].kind"))
+                    .isEqualTo("NOT_JOINED");
+
+            try (RunningNode peer = startPeer()) {
+                await().atMost(LIMIT)
+                        .until(() ->
+                                peer.members().size() == 2 && problemsInHealth().isEmpty());
+
+                assertThat(MetersTest.read(shop, "gossip_problems", "not_joined"))
+                        .isZero();
+                assertThat(this.<List<String>>read("gossip?calls=true", "diagnosis[*].kind"))
+                        .doesNotContain("NOT_JOINED");
+            }
+        }
+    }
+
+    private RunningNode startPeer() {
+        return RunningNode.start(PEER.seeds(
+                shop.getBean(GossipNode.class).discovery().self().address().toString()));
+    }
+
+    private double callableInstances() {
+        return MetersTest.read(shop, "gossip_callable_instances", "stock");
+    }
+
+    private List<String> problemsInHealth() {
+        return read("health", "components.gossip.details.problems");
+    }
+
+    private <T> T read(String endpoint, String path) {
+        String json = RestClient.create("http://127.0.0.1:" + Applications.port(shop))
+                .get()
+                .uri("/actuator/" + endpoint)
+                .header("Accept", "application/json")
+                .retrieve()
+                .body(String.class);
+        return JsonPath.read(json, path);
+    }
+}
