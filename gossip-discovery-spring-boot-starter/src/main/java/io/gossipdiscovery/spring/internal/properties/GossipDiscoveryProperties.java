@@ -36,7 +36,8 @@ import org.springframework.util.StringUtils;
  *     spring.application.name.
  * @param instanceId Id of this instance, unique in the cluster. Default is the service name and 8
  *     random characters.
- * @param metadata Metadata of this instance, visible to callers.
+ * @param metadata Metadata of this instance, visible to callers. The name 'cors' and a 'weight'
+ *     above 10,000 are refused.
  * @param services Additional services of this process, such as a gRPC server.
  * @param registration How this application registers itself.
  * @param health Health component 'gossip'.
@@ -209,8 +210,8 @@ public record GossipDiscoveryProperties(
     /**
      * Time limits at shutdown.
      *
-     * @param drain Maximum time to keep the web server open at shutdown while callers switch to
-     *     other instances.
+     * @param drain Time to keep the web server open at shutdown while callers switch to other
+     *     instances. An application that is alone in its cluster does not wait.
      * @param grace Maximum time to wait until other nodes have confirmed the last events, and to
      *     tell them that this node is leaving.
      */
@@ -281,7 +282,8 @@ public record GossipDiscoveryProperties(
      *     property may change in any release.
      * @param flapLimit Number of comebacks, with less than a minute of running between them, after
      *     which a member counts as flapping. A comeback is a return after a pause or after being
-     *     declared dead, or a restart without leaving the cluster. 0 turns this off. Default is 3.
+     *     declared dead, or a restart without leaving the cluster. A flapping instance is only a
+     *     last resort until it has run for a minute. 0 turns this off. Default is 3.
      *     This property may change in any release.
      */
     public record Suspicion(

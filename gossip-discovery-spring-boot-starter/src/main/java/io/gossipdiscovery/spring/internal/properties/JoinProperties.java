@@ -12,8 +12,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     'join.timeout'.
  * @param timeout Maximum time that the application waits at startup for another node, before it
  *     reports readiness or answers a lookup. It counts from the start of the node. By default, it
- *     is 30s if 'join.required' is true. Otherwise, only readiness waits by default, for up to 30s,
- *     and only if a seed beyond loopback does not reply or rejects this node.
+ *     is 30s if 'join.required' is true. Otherwise, lookups wait for up to 2s, or 5s once a peer has
+ *     answered. Beyond loopback, readiness then waits for up to 30s while a seed is unknown, silent
+ *     or rejects this node, and without a limit while its peers cannot reach this node.
  * @param readySeeds Seeds that name only the nodes which the platform lists as ready, such as a
  *     second headless Service. If there are such nodes, this application is not ready before it has
  *     joined one of them. With a fallback, those whose gossip port is closed do not count.

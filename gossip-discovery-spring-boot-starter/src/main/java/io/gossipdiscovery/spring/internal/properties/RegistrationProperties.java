@@ -14,9 +14,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     server.ssl.
  * @param port Port that callers use, for example behind a port mapping or without a web server.
  *     Default is the port of the web server.
- * @param healthGroup Name of an actuator health group. While the group is unhealthy, other
- *     applications do not call this instance. Default is 'readiness' if that group exists. Empty
- *     for none.
+ * @param healthGroup Name of an actuator health group, which is checked every five seconds by
+ *     default. While the group is unhealthy, other applications do not call this instance. Default
+ *     is 'readiness' if that group exists. Empty for none.
  * @param healthCheckInterval Time between two checks of the health group, in whole seconds. A check
  *     that fails is repeated after one second.
  * @param initialStatus Status with which this application starts. With 'out-of-service', it gets no
