@@ -2,6 +2,7 @@ package io.gossipdiscovery.sites.internal.exports;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.LruMap;
@@ -141,7 +142,11 @@ final class ExportedServices {
 
     private Service encode(Selection selection) {
         InstanceStatus status = selection.isLastResort() ? InstanceStatus.DRAINING : InstanceStatus.UP;
-        List<InstanceBatches.Entry> entries = instances(selection.entries())
+        // The other site would not check the port of a silent instance, and might prefer it to one that answers.
+        List<CatalogEntry> answering = selection.entries().stream()
+                .filter(it -> it.state() != InstanceState.UNREACHABLE)
+                .toList();
+        List<InstanceBatches.Entry> entries = instances(answering)
                 .sorted(Comparator.comparing(Instance::id))
                 .map(it -> new InstanceBatches.Entry(withWeight(it).withStatus(status)))
                 .toList();
