@@ -157,14 +157,16 @@ final class PeerSearch {
     }
 
     /**
-     * Returns the problem of a node that has not joined. A rejection is one at once. Silence becomes one later, and only
-     * if the seeds were chosen by the user, because the default ports are silent whenever an application runs alone.
+     * Returns the problem of a node that has not joined. A rejection is one at once. Silence becomes one later.
+     *
+     * <p>The default ports are silent whenever an application runs alone, which is no problem. A rejection from there is
+     * only a warning, because it may come from another project on this machine.
      */
     Optional<Problem> problem(long nowNanos) {
         for (Address seed : addresses()) {
             Optional<String> rejection = rejection(seed);
             if (rejection.isPresent()) {
-                return notJoined(true, "The seed %s rejects it: %s.".formatted(seed, rejection.get()));
+                return notJoined(!hasDefaultSeeds(), "The seed %s rejects it: %s.".formatted(seed, rejection.get()));
             }
         }
         List<String> tried = nowNanos - startNanos < SILENCE.toNanos() || hasDefaultSeeds() ? List.of() : explain();
@@ -176,10 +178,10 @@ final class PeerSearch {
                                 .formatted(String.join(", ", tried), advice()));
     }
 
-    private Optional<Problem> notJoined(boolean isRejected, String detail) {
+    private Optional<Problem> notJoined(boolean isCritical, String detail) {
         String summary = "This node has not joined the cluster '%s'.".formatted(config.cluster());
         return Optional.of(
-                new Problem(ProblemKind.NOT_JOINED, view.self().address().toString(), isRejected, summary, detail));
+                new Problem(ProblemKind.NOT_JOINED, view.self().address().toString(), isCritical, summary, detail));
     }
 
     private boolean hasDefaultSeeds() {

@@ -102,7 +102,7 @@ class JoinProblemTest {
     void theSilenceOfTheDefaultSeedsIsNoProblem() {
         Node node = start(CONFIG.seeds(DefaultSeeds.of(Address.parse(GONE))));
 
-        assertThat(later(node).filter(it -> !it.affectsCalls())).isEmpty();
+        assertThat(later(node).stream()).allMatch(it -> it.detail().contains("rejects it") && !it.affectsCalls());
     }
 
     private static Optional<Problem> later(Node node) {

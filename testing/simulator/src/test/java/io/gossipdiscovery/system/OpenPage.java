@@ -46,7 +46,7 @@ final class OpenPage {
             return false;
         }
         Diagnosis diagnosis = Diagnoser.diagnose(
-                node.members(), node.catalog(), pod.history.observations(), null, false, fetch.now());
+                node.members(), node.catalog(), pod.history.observations(), null, false, null, fetch.now());
         problems = throughBytes(new ReadOnlyRequest.Diagnose(), Optional.of(diagnosis))
                 .orElseThrow()
                 .problems();

@@ -5,6 +5,7 @@ import static java.lang.String.CASE_INSENSITIVE_ORDER;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.calls.metrics.CallGraph;
 import io.gossipdiscovery.internal.report.Sentences;
+import io.gossipdiscovery.model.ProblemKind;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,8 +22,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProblemOrder {
 
-    /** The notes about instances, sites and nodes follow the entries about failing calls. */
+    /**
+     * A failed join comes first, because it explains why services are missing. The notes about instances, sites and
+     * nodes follow the entries about failing calls.
+     */
     private static final Comparator<Problem> BY_SEVERITY_AND_NAME = Comparator.comparing(Problem::ended)
+            .thenComparing(it -> it.kind() != ProblemKind.NOT_JOINED)
             .thenComparing(it -> !it.affectsCalls())
             .thenComparingInt(it -> concernsCalls(it) ? -1 : it.kind().ordinal())
             .thenComparing(Problem::service, CASE_INSENSITIVE_ORDER);

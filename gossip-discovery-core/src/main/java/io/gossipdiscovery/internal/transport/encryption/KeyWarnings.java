@@ -51,6 +51,9 @@ public final class KeyWarnings {
      */
     public void keysDiffer(Address other, int ownKey, int otherKey, long nowNanos) {
         latest.put(other, new Mismatch(ownKey, otherKey, nowNanos));
+        if (ownKey == 0 && otherKey == 0) {
+            return; // only the cluster names differ, which is how projects on one machine are kept apart
+        }
         warnedNanos.values().removeIf(last -> nowNanos - last >= REPEAT_NANOS);
         if (warnedNanos.size() < MAX_HOSTS && warnedNanos.putIfAbsent(other.host(), nowNanos) == null) {
             log.warn("Cannot exchange packets with {}: {}", other, text(ownKey, otherKey));

@@ -32,6 +32,7 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.ProblemKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -355,9 +356,32 @@ class DiagnoserTest {
     @Test
     void aNodeThatDoesNotWorkSaysSoFirst() {
         Diagnosis found = Diagnoser.diagnose(
-                List.copyOf(members.values()), keeper.catalog(), history.observations(), "It is stuck", false, null);
+                List.copyOf(members.values()),
+                keeper.catalog(),
+                history.observations(),
+                "It is stuck",
+                false,
+                null,
+                null);
 
         assertThat(found.problems()).map(Problem::kind).containsExactly(NODE_IMPAIRED, CALLS_UNKNOWN);
+    }
+
+    @Test
+    void aFailedJoinComesFirstAlthoughItIsOnlyAWarning() {
+        Problem notJoined = new Problem(ProblemKind.NOT_JOINED, "self", false, "It has not joined.", "");
+        Problem outage = new Problem(ProblemKind.CALLS_FAIL, "stock", true, "Calls fail.", "");
+
+        Diagnosis found = Diagnoser.diagnose(
+                List.copyOf(members.values()),
+                keeper.catalog(),
+                history.observations(),
+                null,
+                false,
+                notJoined,
+                new Diagnosis(List.of(outage), null));
+
+        assertThat(found.problems()).containsExactly(notJoined, outage);
     }
 
     @Test
@@ -561,7 +585,13 @@ class DiagnoserTest {
 
     private List<Problem> diagnose() {
         return Diagnoser.diagnose(
-                        List.copyOf(members.values()), keeper.catalog(), history.observations(), null, false, survey())
+                        List.copyOf(members.values()),
+                        keeper.catalog(),
+                        history.observations(),
+                        null,
+                        false,
+                        null,
+                        survey())
                 .problems();
     }
 

@@ -37,6 +37,13 @@ class KeyWarningsTest {
     }
 
     @Test
+    void twoProjectsWithoutAKeyDoNotWarnOfEachOther() {
+        warnings.keysDiffer(OTHER, 0, 0, 0);
+
+        assertThat(lines).isEmpty();
+    }
+
+    @Test
     void thereIsOneWarningPerHostInTenMinutes() {
         for (int port = 1; port < 100; port++) {
             warnings.keysDiffer(OTHER.withPort(port), 1, 2, 0);
