@@ -32,7 +32,7 @@ class DrainTest {
         var apache = new HttpComponentsClientHttpRequestFactory();
         try (Applications applications = new Applications()) {
             ConfigurableApplicationContext store =
-                    applications.start("store", SlowStore.class, "gossip.discovery.shutdown.drain=10s");
+                    applications.start("store", SlowStore.class, "gossip.discovery.shutdown.drain=6s");
             ConfigurableApplicationContext caller =
                     applications.start(WebApplicationType.NONE, "caller", ComparedCallers.Application.class);
             await().atMost(LIMIT)

@@ -12,11 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
@@ -27,7 +24,6 @@ import org.springframework.util.ClassUtils;
 
 /** Every client and both gateways send what they send with plain Spring Cloud, and exactly as often. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SameRequestsTest {
 
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
@@ -75,20 +71,21 @@ class SameRequestsTest {
     }
 
     @Test
-    @Order(1) // a later test closes the servers
-    void theSchemeLbSendsTheSameRequestAsHttp() {
-        ours.register(first.port(), second.port());
-        ours.byName.forEach((name, caller) -> {
-            if (name.matches("(RestClient|RestTemplate|WebClient).*")) {
-                backends.forEach(it -> it.arrivals.clear());
+    void theSchemeLbSendsTheSameRequestAsHttp() throws IOException {
+        try (Backend only = Backend.plain()) {
+            ours.register(only.port(), only.port());
+            ours.byName.forEach((name, caller) -> {
+                if (name.matches("(RestClient|RestTemplate|WebClient).*")) {
+                    only.arrivals.clear();
 
-                assertThat(List.of("http", "lb", "LB")).as(name).allMatch(it -> caller.succeeds(it, "POST", "order"));
+                    assertThat(List.of("http", "lb", "LB"))
+                            .as(name)
+                            .allMatch(it -> caller.succeeds(it, "POST", "order"));
 
-                assertThat(backends.stream().flatMap(it -> it.arrivals.stream()).distinct())
-                        .as(name)
-                        .hasSize(1);
-            }
-        });
+                    assertThat(only.arrivals).as(name).hasSize(3).containsOnly(only.arrivals.get(0));
+                }
+            });
+        }
     }
 
     /** Returns the classes of all beans that can touch a request. A proxy or a subclass has another name. */

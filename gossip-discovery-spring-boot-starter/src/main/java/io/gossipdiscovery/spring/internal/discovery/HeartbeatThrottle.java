@@ -54,9 +54,8 @@ final class HeartbeatThrottle {
     private boolean mayLackRoute(String service, CatalogSnapshot latest) {
         List<CatalogEntry> before = router.select(seen, service).entries();
         List<CatalogEntry> now = router.select(latest, service).entries();
-        // A watcher skips snapshots while it is busy. Each change of an instance replaces its entry, so an entry that
-        // is
-        // still the same object shows that the skipped snapshots had an instance too.
+        // A watcher skips snapshots while it is busy. Each change of an instance replaces its entry, so an entry
+        // that is still the same object shows that the skipped snapshots had an instance too.
         boolean mayHaveMissedGap = latest.version() > seen.version() + 1
                 && now.stream().noneMatch(it -> before.stream().anyMatch(old -> old == it));
         return !now.isEmpty() && (before.isEmpty() || mayHaveMissedGap);

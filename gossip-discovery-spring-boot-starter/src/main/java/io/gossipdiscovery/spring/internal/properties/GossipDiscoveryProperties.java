@@ -208,7 +208,7 @@ public record GossipDiscoveryProperties(
     }
 
     /**
-     * Time limits at shutdown.
+     * How long a shutdown waits for other applications.
      *
      * @param drain Time to keep the web server open at shutdown while callers switch to other
      *     instances. An application that is alone in its cluster does not wait.

@@ -130,7 +130,7 @@ public final class ShutdownDrain implements SmartLifecycle {
     private void warnIfPhaseIsShorter() {
         Duration phase =
                 Binder.get(environment).bind(PHASE_TIMEOUT, Duration.class).orElse(DEFAULT_PHASE_TIMEOUT);
-        if (duration.compareTo(phase) > 0) {
+        if (duration.compareTo(phase) >= 0) {
             log.warn(
                     "{}.shutdown.drain is {} ms, but {} limits draining to {} ms. Raise that timeout,"
                             + " or drain for a shorter time.",

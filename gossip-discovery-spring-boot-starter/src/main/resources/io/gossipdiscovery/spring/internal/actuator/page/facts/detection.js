@@ -35,7 +35,7 @@ export function findPhases(it, steps, now) {
     if (!suspected || !['DEAD', 'SUSPECT', 'FROZEN', 'UNREACHABLE', 'REFUSING_CONNECTIONS'].includes(it.state)) {
         return [];
     }
-    const phases = [{ name: 'suspect, not called', color: 'caution', millis: (died?.at ?? now) - suspected.at }];
+    const phases = [{ name: 'suspect', color: 'caution', millis: (died?.at ?? now) - suspected.at }];
     if (probe && probe.at <= suspected.at) {
         phases.unshift({ name: 'no reply', color: 'no-reply', millis: suspected.at - probe.at + probe.millis });
     }
