@@ -20,7 +20,7 @@ import org.springframework.web.client.RestClient;
  */
 @RestController
 @EnableAutoConfiguration
-class Application {
+public class Application {
     static final String CALL = "call: ";
     static final String FAILED = "failed: ";
 

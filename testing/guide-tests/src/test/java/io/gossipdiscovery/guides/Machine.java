@@ -85,8 +85,7 @@ final class Machine {
 
     /** Drops all new connections from other machines unless one of these nftables rules matches. */
     void allowOnly(String... rules) {
-        namespace.runOrFail(
-                """
+        nft("""
                 table ip firewall {
                   chain input {
                     type filter hook input priority 0; policy drop;
@@ -95,7 +94,27 @@ final class Machine {
                     %s accept
                   }
                 }
-                """.formatted(String.join(" accept\n", rules)), List.of(ChildProcess.tool("nft"), "-f", "-"));
+                """.formatted(String.join(" accept\n", rules)));
+    }
+
+    /** Drops all packets from a network, including those of open connections, until {@link #heal} is called. */
+    void cutOff(String subnet) {
+        nft("""
+                table ip cut {
+                  chain input {
+                    type filter hook input priority 0;
+                    ip saddr %s drop
+                  }
+                }
+                """.formatted(subnet));
+    }
+
+    void heal() {
+        nft("delete table ip cut\n");
+    }
+
+    private void nft(String commands) {
+        namespace.runOrFail(commands, List.of(ChildProcess.tool("nft"), "-f", "-"));
     }
 
     void close() {

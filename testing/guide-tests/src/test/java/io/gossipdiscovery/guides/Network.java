@@ -19,7 +19,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 
 /**
- * Machines on one switch. They share a working directory, so a file that the reader would copy is
+ * Machines on one switch, or in two regions. They share a working directory, so a file that the reader would copy is
  * already everywhere. The directory also has a transcript of all commands and their output.
  */
 final class Network implements AutoCloseable {
@@ -32,9 +32,13 @@ final class Network implements AutoCloseable {
     private static final String JVM_OPTIONS =
             "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms64m -Xmx256m -Dsun.net.inetaddr.ttl=0 -Djdk.net.hosts.file=hosts";
 
+    /** The start of the addresses in the second region, see {@link #addRegion}. */
+    private static final String SECOND_REGION = "10.2.";
+
     private final Namespace hub = Namespace.open();
     private final Map<String, Machine> machines = new HashMap<>();
     private final Path directory;
+    private ChildProcess wire;
 
     Network(String name) {
         try {
@@ -77,13 +81,28 @@ final class Network implements AutoCloseable {
         return machines.computeIfAbsent(address, this::connect);
     }
 
+    /** Adds a switch for the machines in 10.2.0.0/16, behind a wire that has the given round-trip time. */
+    void addRegion(Duration roundTrip) {
+        ip(
+                hub,
+                "link add name far-switch up type bridge",
+                "tuntap add dev near mode tap",
+                "tuntap add dev far mode tap",
+                "link set near master switch up",
+                "link set far master far-switch up");
+        String script = "dpipe vde_plug tap://near = wirefilter -d %d = vde_plug tap://far";
+        wire = ChildProcess.startGuarded(
+                hub.inside(bash(script.formatted(roundTrip.toMillis() / 2))), line -> log("wire", line));
+    }
+
     private Machine connect(String address) {
         Namespace namespace = hub.openNeighbor();
         String port = "port" + machines.size();
         ip(
                 hub,
                 "link add name %s type veth peer name eth0 netns %d".formatted(port, namespace.pid()),
-                "link set %s master switch up".formatted(port));
+                "link set %s master %s up"
+                        .formatted(port, address.startsWith(SECOND_REGION) ? "far-switch" : "switch"));
         ip(namespace, "address add %s/8 dev eth0".formatted(address), "link set eth0 up", "route add default dev eth0");
         return new Machine(this, namespace, address);
     }
@@ -139,6 +158,9 @@ final class Network implements AutoCloseable {
     @Override
     public void close() {
         machines.values().forEach(Machine::close);
+        if (wire != null) {
+            wire.end();
+        }
         hub.close();
     }
 }

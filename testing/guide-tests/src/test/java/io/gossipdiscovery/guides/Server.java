@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.processes.ChildProcess;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A command that keeps running, together with the processes that it starts. */
@@ -13,19 +16,30 @@ final class Server {
     /** The number of consecutive calls that show where the load goes. */
     private static final int WINDOW = 30;
 
-    private final StringBuffer output = new StringBuffer();
+    private final List<Line> lines = new CopyOnWriteArrayList<>();
     private final ChildProcess process;
+
+    private record Line(long nanos, String text) {}
 
     Server(List<String> command, Consumer<String> transcript) {
         process = ChildProcess.startGuarded(
                 Stream.concat(Stream.of("setsid"), command.stream()).toList(), line -> {
-                    output.append(line + "\n");
+                    lines.add(new Line(System.nanoTime(), line));
                     transcript.accept(line);
                 });
     }
 
     String output() {
-        return output.toString();
+        return lines.stream().map(it -> it.text + "\n").collect(Collectors.joining());
+    }
+
+    /** Waits for the first line after a point in time that contains a text, and returns when it was printed. */
+    long awaitLine(String text, long afterNanos) {
+        Predicate<Line> fits = it -> it.nanos - afterNanos > 0 && it.text.contains(text);
+        eventually(() -> assertThat(lines.stream().anyMatch(fits))
+                .as("a line with '%s'", text)
+                .isTrue());
+        return lines.stream().filter(fits).findFirst().orElseThrow().nanos;
     }
 
     Server awaitOutput(String text) {
@@ -52,7 +66,8 @@ final class Server {
                 .noneMatch(it -> it.startsWith(Application.FAILED));
     }
 
-    private List<String> calls() {
+    /** Returns the results of all calls of this {@link Application} so far. */
+    List<String> calls() {
         return output().lines()
                 .filter(line -> line.startsWith(Application.CALL))
                 .map(line -> line.substring(Application.CALL.length()))
