@@ -47,18 +47,3 @@ spec:
     - ports:
         - protocol: TCP
           port: 8500
----
-# For sites-east.yaml and sites-west.yaml.
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: shop-link
-spec:
-  podSelector:
-    matchLabels:
-      app: shop-link
-  policyTypes: [Ingress]
-  ingress:
-    - ports:
-        - protocol: TCP
-          port: 7950

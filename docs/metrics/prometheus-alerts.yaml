@@ -5,7 +5,7 @@
 # A node without Spring, such as an agent, has no label "gossip_application", so the texts name its job instead.
 #
 # These rules need gossip.discovery.load-balancer.enabled=true in the callers: GossipCallsFail, GossipSomeCallsFail,
-# GossipInstanceEjectedOrOutlier, GossipInstanceUnreachable and GossipFailover.
+# GossipInstanceEjectedOrOutlier and GossipInstanceUnreachable.
 groups:
   - name: gossip-discovery
     rules:
@@ -55,7 +55,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.gossip_service }} has no callable instance"
-          description: "Calls to it fail in {{ $value }} applications, unless they go to another site. Look at its log. If you removed the service on purpose, restart its callers."
+          description: "Calls to it fail in {{ $value }} applications. Look at its log. If you removed the service on purpose, restart its callers."
 
       # A short fault needs nobody's attention. So this needs 8 of 10 minutes.
       - alert: GossipInstanceEjectedOrOutlier
@@ -154,51 +154,3 @@ groups:
         annotations:
           summary: "An error on the thread of gossip-discovery, in {{ or $labels.gossip_application $labels.job }} at {{ $labels.instance }}"
           description: "The node continues. Its log has the first error. Unless that is an OutOfMemoryError, please report it."
-
-      # The following rules are for several sites. All nodes report the same, so each gives one alert for a cluster.
-      # "unless" keeps one node that is cut off from causing it.
-      - alert: GossipSiteDisconnected
-        expr: |
-          count by (gossip_cluster, namespace, gossip_site) (gossip_site_state{state=~"connecting|disconnected"} == 1)
-            unless
-          count by (gossip_cluster, namespace, gossip_site) (gossip_site_state{state=~"linked|export_only"} == 1)
-        for: 1m
-        labels:
-          severity: warning
-        annotations:
-          summary: "The site {{ $labels.gossip_site }} is disconnected"
-          description: "Its instances get calls only as a last resort. `gossip sites` and the cluster page say why."
-
-      # Two minutes after its last link node has ended, a site has no metrics any more.
-      - alert: GossipSiteGone
-        expr: |
-          (
-            max by (gossip_cluster, namespace, gossip_site) (max_over_time(gossip_site_links[6h]))
-              unless
-            max by (gossip_cluster, namespace, gossip_site) (gossip_site_links)
-          ) and on (gossip_cluster, namespace) gossip_isolated
-        for: 1m
-        labels:
-          severity: warning
-        annotations:
-          summary: "No link node for the site {{ $labels.gossip_site }} runs"
-          description: "No call can go there. Start the link nodes. If you removed the link on purpose, this ends after 6 hours."
-
-      - alert: GossipLastLinkNode
-        expr: max by (gossip_cluster, namespace, gossip_site) (gossip_site_links) == 1
-        for: 10m
-        labels:
-          severity: warning
-        annotations:
-          summary: "Only one link node for the site {{ $labels.gossip_site }} works"
-          description: "If it fails, that site counts as disconnected. Start a second one, or fix it. `gossip sites` says more."
-
-      # The restart of a single instance causes a short failover.
-      - alert: GossipFailover
-        expr: max by (gossip_cluster, namespace, gossip_service) (gossip_failover_share) > 0
-        for: 2m
-        labels:
-          severity: warning
-        annotations:
-          summary: "Calls to {{ $labels.gossip_service }} go to another site"
-          description: "Up to {{ $value | humanizePercentage }} of them leave this site. Look at its instances here, and at the load there."

@@ -8,10 +8,10 @@ const references = (...names) => names.map((name) => link(`docs/reference/${name
 const sidebar = [
     { text: 'Begin', items: [{ text: 'Overview', link: '/' }, ...guides('start', 'kubernetes', 'migrate', 'how-it-works', 'glossary')] },
     { text: 'Develop', items: guides('calling-services', 'configure', 'test', 'events', 'grpc', 'plain-java') },
-    { text: 'Run', items: guides('deploy', 'release', 'secure', 'operate', 'command-line', 'troubleshooting', 'upgrade', 'other-languages', 'sites') },
+    { text: 'Run', items: guides('deploy', 'release', 'secure', 'operate', 'command-line', 'troubleshooting', 'upgrade', 'other-languages') },
     {
         text: 'Reference',
-        items: references('properties', 'starter', 'monitoring', 'command-line', 'guarantees', 'limits', 'benchmarks', 'security', 'migration', 'bridge', 'sites', 'protocol', 'wire-format'),
+        items: references('properties', 'starter', 'monitoring', 'command-line', 'guarantees', 'limits', 'benchmarks', 'security', 'migration', 'bridge', 'protocol', 'wire-format'),
     },
     { text: 'Project', items: ['CHANGELOG', 'SECURITY', 'ARCHITECTURE', 'CONTRIBUTING', 'RELEASING'].map((name) => link(`${name}.md`)) },
     { text: 'Decisions', collapsed: true, items: decisions.map(link) },

@@ -32,7 +32,7 @@ public interface Diagnostics {
      */
     void addSetting(String name, String value);
 
-    /** Returns local instances that other nodes reported unreachable in the last ten minutes. */
+    /** Returns this node's instances that other nodes reported unreachable in the last ten minutes. */
     List<Instance> unreachableInstances();
 
     /**

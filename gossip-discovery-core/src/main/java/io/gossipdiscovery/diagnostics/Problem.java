@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A problem that an operator should know about. Immutable. The wording of the texts may change in
  * any release.
  *
- * @param subject the name of the service, application, instance, zone or site that the summary is
+ * @param subject the name of the service, application, instance or zone that the summary is
  *     about. For a problem of a node, it is the address of that node
  * @param severity how urgent the problem is. In a node's {@linkplain Diagnostics#problems own
  *     list}, only the calls of its application count
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param services the services whose instances or incoming calls the problem is about
  * @param affected the applications whose calls fail, get client errors or are slow. It is empty in a
  *     node's own list
- * @param service the one service or application that has the problem, or empty for a problem of a zone, a site, a node
+ * @param service the one service or application that has the problem, or empty for a problem of a zone, a node
  *     or the configuration
  * @param ended whether the latest calls are within the threshold again. Such a problem stays listed briefly
  * @since 0.1.0

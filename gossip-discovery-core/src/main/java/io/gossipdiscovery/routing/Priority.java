@@ -9,11 +9,11 @@ import io.gossipdiscovery.annotation.UnstableApi;
  */
 @UnstableApi
 public enum Priority {
-    /** The instance runs in this site and has no known problem. */
+    /** The instance has no known problem. */
     HEALTHY,
     /**
      * The instance gets calls if there is no healthy one, or if the healthy ones fail. This applies
-     * to instances in other sites and, during a migration from a registry such as Eureka, to
+     * to a fallback that takes the place of last resorts and, during a migration from a registry such as Eureka, to
      * instances that the registry does not list yet.
      */
     STANDBY,

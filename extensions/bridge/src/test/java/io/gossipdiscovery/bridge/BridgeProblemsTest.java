@@ -12,7 +12,6 @@ import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,7 +37,7 @@ class BridgeProblemsTest {
                 .withPort(Api.CONSUL, "0")
                 .withOpen(List.of(Api.PROMETHEUS, Api.DNS, Api.CONSUL));
 
-        Bridge bridge = Bridge.start(node, config, Map::of);
+        Bridge bridge = Bridge.start(node, config);
         try (bridge) {
             awaitKinds(ProblemKind.BRIDGE_OPEN);
             assertThat(announced().get(0).detail()).contains("for prometheus.");

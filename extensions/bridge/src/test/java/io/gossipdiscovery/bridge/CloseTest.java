@@ -10,7 +10,6 @@ import io.gossipdiscovery.internal.node.RunningNode;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +20,7 @@ class CloseTest {
     void aBusyBridgeClosesItsPort() {
         try (RunningNode node = RunningNode.start(NodeConfig.local())) {
             for (int i = 0; i < 50; i++) {
-                Bridge bridge = Bridge.start(node, BridgeConfig.create().withPort(Api.PROMETHEUS, "0"), Map::of);
+                Bridge bridge = Bridge.start(node, BridgeConfig.create().withPort(Api.PROMETHEUS, "0"));
                 InetSocketAddress address = bridge.addresses().get(Api.PROMETHEUS);
 
                 bridge.close();

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  * grpcs}. If there is no such instance, calls fail with {@code UNAVAILABLE}.
  *
  * <p>Only the credentials decide about TLS. The server's certificate must have the name of the
- * service as a DNS name: {@code ledger} for {@code gossip:///ledger--west}, too.
+ * service as a DNS name: {@code ledger} for {@code gossip:///ledger}.
  *
  * @since 0.1.0
  */

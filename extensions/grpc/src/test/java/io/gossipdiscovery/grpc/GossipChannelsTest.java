@@ -12,10 +12,8 @@ import io.gossipdiscovery.grpc.internal.SteadyPolicyProvider;
 import io.gossipdiscovery.internal.calls.metrics.CallGraph;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.model.SiteLink;
 import io.grpc.CallOptions;
 import io.grpc.ChannelCredentials;
 import io.grpc.ConnectivityState;
@@ -43,7 +41,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -94,32 +91,17 @@ class GossipChannelsTest {
 
     @Test
     @Tag("slow")
-    void callsFailoverAndComeBack() throws IOException {
+    void callsFailWithoutAnInstanceAndSucceedWhenItReturns() throws IOException {
         Instance a = register("a");
-        node.externalInstances()
-                .announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, ""));
-        for (String far : List.of("x", "y")) {
-            node.externalInstances()
-                    .register(
-                            instance(far, server(far))
-                                    .withMetadata(Map.of("scheme", "grpc"))
-                                    .withRemote(new Instance.Remote("us", false, true, 0)),
-                            ExternalState.ELSEWHERE);
-        }
         ManagedChannel channel = build(orders());
-        ManagedChannel there = build(GossipChannels.newBuilder(node, ORDERS + "--us", PLAIN));
-        ManagedChannel here = build(GossipChannels.newBuilder(node, ORDERS + "--eu", PLAIN));
-        awaitTurns(there, "x", "y");
-        awaitTurns(here, "a");
         awaitTurns(channel, "a");
-        assertThat(there.authority()).as("the name that TLS checks").isEqualTo("orders");
+        assertThat(channel.authority()).as("the name that TLS checks").isEqualTo("orders");
 
         node.deregister(a);
-        awaitTurns(channel, "x", "y");
-        awaitUnavailable(here, "has no instance to call");
+        awaitUnavailable(channel, "has no instance to call");
 
         node.register(a);
-        awaitAnswers(channel, "a");
+        awaitTurns(channel, "a");
     }
 
     @Test
@@ -205,10 +187,6 @@ class GossipChannelsTest {
             }
         }
         return failed;
-    }
-
-    private static void awaitAnswers(ManagedChannel channel, String... names) {
-        await().untilAsserted(() -> assertThat(calls(channel, 30)).containsOnly(names));
     }
 
     @Test

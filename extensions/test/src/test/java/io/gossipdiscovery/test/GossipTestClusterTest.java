@@ -2,14 +2,12 @@ package io.gossipdiscovery.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.Setting;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.test.internal.MemoryCluster;
@@ -53,18 +51,6 @@ class GossipTestClusterTest {
 
             assertThat(nodes.node(2).select("stock").instances()).hasSize(1);
         }
-    }
-
-    @Test
-    void anExternalInstanceDoesNotKeepTheNodesFromAgreeing() {
-        Instance external = Instance.of("ledger--us", "far", "127.0.0.1", 80);
-        cluster.node(0).externalInstances().register(external, ExternalState.ELSEWHERE);
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> cluster.node(1).select("ledger--us").instances().contains(external));
-
-        cluster.awaitConverged();
-
-        cluster.node(0).externalInstances().deregister(external.key());
     }
 
     @Test

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Caller {
 
-    /** Returns the name that is called, such as {@code orders} or {@code orders--west}. */
+    /** Returns the name of the called service, in any case. */
     String service();
 
     /** Returns whether the service has been called recently. */

@@ -6,6 +6,9 @@ public final class MetadataKeys {
     /** The port of Spring Boot Actuator, or -1 if it is not served over HTTP. */
     public static final String MANAGEMENT_PORT = "management.port";
 
+    /** The value of {@link #MANAGEMENT_PORT} for an instance that has no management endpoints. */
+    public static final String NO_MANAGEMENT_PORT = "-1";
+
     /** The path below which Actuator's endpoints lie. */
     public static final String MANAGEMENT_PATH = "management.context-path";
 

@@ -80,11 +80,6 @@ public final class SharedResult<T> {
                 : latest;
     }
 
-    /** Returns whether no reader has caused a fetch for some seconds. */
-    public synchronized boolean isUnused(long nowNanos) {
-        return latest == null || nowNanos - latest.startNanos > MAX_AGE.toNanos();
-    }
-
     private CompletableFuture<T> fetch() {
         try {
             return source.get().whenComplete((result, error) -> {

@@ -176,6 +176,6 @@ class RouterTest {
     }
 
     private Selection explain(Snapshot calls) {
-        return Router.explain(select(), calls.ejections().keySet(), calls.called(), calls.failover());
+        return Router.explain(select(), calls.ejections().keySet(), calls.called());
     }
 }

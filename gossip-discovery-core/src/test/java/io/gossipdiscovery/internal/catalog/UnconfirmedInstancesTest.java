@@ -9,14 +9,11 @@ import io.gossipdiscovery.internal.calls.balancer.Balancer;
 import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
-import io.gossipdiscovery.model.ExternalInstance;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import java.time.Duration;
@@ -145,7 +142,7 @@ class UnconfirmedInstancesTest {
         pass(A_WHILE);
         assertThat(called()).containsExactly("3");
 
-        stop(3);
+        set(3, MemberStatus.LEFT);
 
         assertThat(called()).containsExactly("2");
     }
@@ -378,8 +375,7 @@ class UnconfirmedInstancesTest {
     @Test
     void thePortOfAnUnusedServiceIsCheckedWithExponentialBackoff() {
         isCalling = false;
-        register(2, 1, ExternalState.BESIDE, instances(2, 2));
-        stop(2);
+        lose(2);
 
         pass(Duration.ofMinutes(2));
         assertThat(checks).isEqualTo(5);
@@ -422,18 +418,6 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void theInstancesOfAStoppedRegistrarGetTwoChecksInTenSeconds() {
-        isCalling = false;
-        register(2, 1, ExternalState.ELSEWHERE, instances(101, 200));
-
-        stop(2);
-        pass(A_WHILE);
-
-        assertThat(checks).isEqualTo(200);
-        assertThat(called()).hasSize(100);
-    }
-
-    @Test
     void instancesWithStaleCheckResultsAreNotTreatedAsHealthyUntilCheckedAgain() {
         isCalling = false;
         set(9, MemberStatus.ALIVE);
@@ -448,30 +432,32 @@ class UnconfirmedInstancesTest {
         assertThat(called()).containsExactly("9", "2", "3");
     }
 
+    /** An agent may have crashed and left its programs running. */
     @Test
-    void onlyTheLatestInstanceIsCalledIfAnAgentRestartsWithNewAddresses() {
-        for (int number = 2; number <= 5; number++) {
-            register(20, number, ExternalState.ELSEWHERE, instances(number, number));
-            assertThat(called()).containsExactly(String.valueOf(number));
-            pass(A_WHILE);
-            assertThat(called()).containsExactly(String.valueOf(number));
-            stop(20);
-            pass(A_WHILE);
-            assertThat(called()).containsExactly(String.valueOf(number));
+    void eachInstanceOfALostMemberGetsTwoChecksInTenSeconds() {
+        isCalling = false;
+        List<Instance> programs = IntStream.rangeClosed(101, 200)
+                .mapToObj(UnconfirmedInstancesTest::instance)
+                .toList();
+        for (MemberStatus status : List.of(MemberStatus.ALIVE, MemberStatus.DEAD)) {
+            members.put(2, member(2, status, programs));
+            update();
         }
+
+        pass(A_WHILE);
+
+        assertThat(checks).isEqualTo(200);
+        assertThat(called()).hasSize(100);
     }
 
     @Test
     void anInstanceIsRemovedWhenALiveMemberRegistersAnotherAtItsAddress() {
-        register(20, 1, ExternalState.ELSEWHERE, instances(2, 2));
-        stop(20);
-        lose(3);
+        lose(2, 3);
+        List<Instance> mail =
+                List.of(instance(2).withService("mail"), instance(3).withService("mail"));
 
-        register(
-                21,
-                1,
-                ExternalState.ELSEWHERE,
-                List.of(instance(2).withService("mail"), instance(3).withService("mail")));
+        members.put(21, member(21, MemberStatus.ALIVE, mail));
+        update();
 
         assertThat(keeper.catalog().services()).containsExactly("mail");
     }
@@ -484,31 +470,6 @@ class UnconfirmedInstancesTest {
         set(2, MemberStatus.DEAD);
 
         assertThat(called()).containsExactly("2");
-    }
-
-    @Test
-    void servicesBehindOneProxyStayWhileAnotherAgentTakesThemOver() {
-        List<Instance> services = Stream.of("orders", "mail", "stock")
-                .map(instance(2)::withService)
-                .toList();
-        register(20, 1, ExternalState.ELSEWHERE, services.subList(0, 2));
-        register(21, 1, ExternalState.ELSEWHERE, services.subList(2, 3));
-
-        stop(20);
-        register(21, 1, ExternalState.ELSEWHERE, services.subList(1, 3));
-
-        assertThat(called()).containsExactly("2");
-    }
-
-    @Test
-    void theServicesOfARestartingAgentKeepTheirCallsInThisSite() {
-        register(10, 1, ExternalState.ELSEWHERE, Sites.imports("us", 1), Sites.link("us", SiteLink.State.LINKED));
-        register(20, 1, ExternalState.ELSEWHERE, instances(2, 3));
-
-        stop(20);
-        pass(STEP);
-
-        assertThat(called()).containsExactly("2", "3");
     }
 
     @ParameterizedTest
@@ -597,63 +558,6 @@ class UnconfirmedInstancesTest {
         assertThat(keeper.catalog().services()).isEmpty();
     }
 
-    @Test
-    void theImportsAndSiteOfAStoppedLinkNodeAreRemovedWhenConnectionsAreRefused() {
-        addPeer();
-        register(10, 1, ExternalState.ELSEWHERE, Sites.imports("us", 2), Sites.link("us", SiteLink.State.LINKED));
-        stop(10);
-        pass(UnconfirmedInstances.EXPIRY.multipliedBy(2));
-        assertThat(called()).as("time alone ends nothing").hasSize(2);
-
-        ports.putAll(Map.of("orders-1", Result.REFUSED, "orders-2", Result.REFUSED));
-        pass(A_MOMENT);
-
-        assertThat(keeper.catalog().sites()).isEmpty();
-        assertThat(keeper.catalog().services()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"us, LINKED, 0", "us, DISCONNECTED, 1", "ap, LINKED, 0", "af, LINKED, 1"})
-    void anImportedInstanceExpiresIfTheReplacingLinkNodeDoesNotImportIt(String site, SiteLink.State state, int left) {
-        register(
-                10,
-                1,
-                ExternalState.ELSEWHERE,
-                Sites.imports("us", 1),
-                Sites.link("ap", SiteLink.State.LINKED),
-                Sites.link("us", SiteLink.State.LINKED));
-        stop(10);
-
-        register(11, 1, ExternalState.ELSEWHERE, List.of(), Sites.link(site, state));
-        pass(UnconfirmedInstances.LINK_TAKEOVER_TIMEOUT.plus(STEP));
-
-        assertThat(keeper.catalog().all("orders--us")).hasSize(left);
-    }
-
-    @Test
-    void theImportsOfALostLinkNodeShareTheCallsWhileTheirFirstChecksRun() {
-        List<ExternalInstance> imports = Sites.imports("us", 2).stream()
-                .map(it -> new ExternalInstance(it, ExternalState.ELSEWHERE, 1, false))
-                .toList();
-        List<SiteLink> links = List.of(Sites.link("us", SiteLink.State.LINKED));
-        NodeMetadata metadata = new NodeMetadata(1, new TreeMap<>(), List.of(), imports, links);
-        for (MemberStatus status : List.of(MemberStatus.ALIVE, MemberStatus.DEAD)) {
-            members.put(2, new Member(TestNode.nodeId(2, 1), status, 1, Optional.of(metadata)));
-            update();
-        }
-
-        now += A_WHILE.toNanos(); // no other link node has taken them over
-
-        keeper.checked((PortCheckScheduler.InstanceCheck) keeper.advance(now).get(0), Result.ACCEPTED, now);
-        keeper.advance(now + STEP.toNanos());
-
-        assertThat(keeper.catalog().all("orders--us"))
-                .filteredOn(CatalogEntry::isAnswering)
-                .hasSize(1);
-        assertThat(Router.create().select(keeper.catalog(), "orders--us").instances())
-                .hasSize(2);
-    }
-
     private void lose(int... numbers) {
         for (int number : numbers) {
             set(number, MemberStatus.ALIVE);
@@ -698,32 +602,9 @@ class UnconfirmedInstancesTest {
         }
     }
 
-    private void register(
-            int number, long generation, ExternalState state, List<Instance> instances, SiteLink... links) {
-        List<ExternalInstance> external = instances.stream()
-                .map(it -> new ExternalInstance(it, state, 1, false))
-                .toList();
-        var metadata = new NodeMetadata(1, new TreeMap<>(), List.of(), external, List.of(links));
-        members.put(
-                number, new Member(TestNode.nodeId(number, generation), MemberStatus.ALIVE, 1, Optional.of(metadata)));
-        update();
-    }
-
-    private void stop(int number) {
-        Member member = members.get(number);
-        members.put(number, new Member(member.id(), MemberStatus.LEFT, 1, member.metadata()));
-        update();
-    }
-
     private void addPeer() {
         members.put(99, member(99, MemberStatus.ALIVE, List.of()));
         update();
-    }
-
-    private static List<Instance> instances(int first, int last) {
-        return IntStream.rangeClosed(first, last)
-                .mapToObj(UnconfirmedInstancesTest::instance)
-                .toList();
     }
 
     private List<String> called() {

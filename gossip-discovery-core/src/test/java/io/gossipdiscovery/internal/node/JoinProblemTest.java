@@ -118,7 +118,8 @@ class JoinProblemTest {
     }
 
     private Node start(NodeConfig config, SeedSource... moreSeeds) {
-        Node node = Node.start(config, Seeds.of(config.seeds(), List.of(moreSeeds)), Network.SOCKETS, List.of());
+        Node node = Node.start(
+                config, Seeds.of(config.seeds(), List.of(moreSeeds)), Network.SOCKETS, List.of(), any -> List.of());
         nodes.add(node);
         return node;
     }

@@ -269,9 +269,7 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
                     .withMetadata(Map.of("value", i == 0 ? "" + version : "")));
         }
         return new MemberMetadata(
-                version,
-                WireVersions.CURRENT,
-                new RecordEncoder(new TreeMap<>()).encode(all, List.of(), List.of(), List.of()));
+                version, WireVersions.CURRENT, new RecordEncoder(new TreeMap<>()).encode(all, List.of()));
     }
 
     private void run(Duration time) {

@@ -14,7 +14,6 @@ class ProblemMonitorTest {
         "CALLS_FAIL, stock, true, true",
         "LAST_RESORT, stock, true, true",
         "LAST_RESORT, stock, false, false",
-        "SITE_IMPAIRED, west, false, true",
         "UDP_BLOCKED, 10.0.0.1:7946, false, true",
         "UDP_BLOCKED, 10.0.0.2:7946, false, false",
         "BRIDGE_OPEN, 10.0.0.1:7946, false, true",

@@ -10,7 +10,6 @@ import io.gossipdiscovery.internal.calls.balancer.CallSeries;
 import io.gossipdiscovery.internal.calls.balancer.CallWindow;
 import io.gossipdiscovery.internal.calls.balancer.InstanceFault;
 import io.gossipdiscovery.internal.calls.balancer.Symptom;
-import io.gossipdiscovery.internal.calls.diagnosis.CanaryCheck;
 import io.gossipdiscovery.internal.calls.diagnosis.Diagnosis;
 import io.gossipdiscovery.internal.calls.metrics.CallGraph;
 import io.gossipdiscovery.internal.calls.metrics.CallReport;
@@ -111,14 +110,14 @@ class ReadOnlyRequestTest {
         var failures = new ServedRequests.RecentFailures(new ServedRequests.Failure("G", "/", 500, "E"), List.of(9));
         CallReport.Fault fault = new CallReport.Fault("h", 80, InstanceFault.REFUSED);
         CallReport.Callee callee =
-                new CallReport.Callee("s", CallSeries.EMPTY, 6, Symptom.TIMEOUT, "w", List.of(fault), true);
+                new CallReport.Callee("s", CallSeries.EMPTY, 6, Symptom.TIMEOUT, true, List.of(fault), true);
 
         assertFormat(
                 new ReadOnlyRequest.Calls(7),
                 new CallReport(
                         "a", List.of(callee), window.series(0, 10_000_000_000L), List.of(failures), true, List.of("u")),
                 more -> "016101"
-                        + group("01730000" + "0601" + "0177" + "01" + group("0168005002" + more) + "01" + more)
+                        + group("01730000" + "0601" + "01" + "01" + group("0168005002" + more) + "01" + more)
                         + "010a05"
                         + "5f040102010101"
                         + "01"
@@ -195,15 +194,6 @@ class ReadOnlyRequestTest {
     }
 
     @Test
-    void theCanaryResponseHasAStableAndExtensibleWireFormat() {
-        var metrics = new CallGraph.Metrics(9, 8, 7, 6, 5, 4, 3, 2, 1);
-        assertFormat(
-                new ReadOnlyRequest.Canary(new CanaryCheck("s", "v", 5)),
-                Optional.of(new CanaryCheck.Result(CanaryCheck.Verdict.REJECTED, "m", metrics, metrics)),
-                more -> "0102016d" + "090807060504030201".repeat(2) + more);
-    }
-
-    @Test
     void aStatusOfALaterReleaseCountsAsSuspect() {
         assertThat(new ReadOnlyRequest.Details(NODE.address()).decodeResponse(bytes("01" + NODE_BYTES + "0900")))
                 .contains(Optional.of(new MemberDetails(NODE, MemberStatus.SUSPECT, List.of())));
@@ -217,7 +207,7 @@ class ReadOnlyRequestTest {
                 TerminatedInstance.Cause.DIED,
                 Instant.ofEpochMilli(0x1122),
                 FailureEvidence.FROZEN);
-        String instance = group("017301730001731f900000017300");
+        String instance = group("0173017301731f900000017300");
 
         assertFormat(
                 new ReadOnlyRequest.Terminated(),
@@ -248,21 +238,12 @@ class ReadOnlyRequestTest {
                 "",
                 "01040a0000011f0a", // the live members
                 "02", // the entries
-                group(NODE_BYTES + "0d01730161000168005000000000" + "025550" + "010000" + more),
-                group(NODE_BYTES + "0d01730162000168005000040000" + "04444f574e" + "010000" + more),
+                group(NODE_BYTES + "0c017301610168005000000000" + "025550" + "0100" + more),
+                group(NODE_BYTES + "0c017301620168005000040000" + "04444f574e" + "0100" + more),
                 "%02x".formatted(catalog.version()),
-                "010173" + "00" + "00", // the names, no sites, and no home
+                "010173", // the names
                 "010173",
-                group("020001"
-                        + "00"
-                        + "01"
-                        + group("00000000" + more)
-                        + "0100"
-                        + "010104444f574e"
-                        + "00"
-                        + "00"
-                        + "00"
-                        + more),
+                group("020001" + "01" + group("000000" + more) + "0100" + "010104444f574e" + "00" + more),
                 more);
 
         assertThat(request.encodeResponse(NodeSelections.of(List.of(member), catalog, Optional.empty())))

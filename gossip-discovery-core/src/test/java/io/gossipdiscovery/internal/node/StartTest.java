@@ -5,6 +5,7 @@ import static io.gossipdiscovery.config.StartFailedException.Reason.NOT_SECURED;
 import static io.gossipdiscovery.config.StartFailedException.Reason.PORT_TAKEN;
 import static io.gossipdiscovery.internal.common.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -16,6 +17,7 @@ import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
+import io.gossipdiscovery.model.Instance;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -63,6 +65,21 @@ class StartTest {
         StartFailedException refusal = refusal(config(place).security(security));
         assertThat(refusal.reason()).isEqualTo(reason);
         assertThat(refusal).hasMessageContaining(property);
+    }
+
+    @Test
+    void aNodeRefusesAnInstanceThatAllOthersWouldDrop() {
+        NodeConfig config = NodeConfig.local().cluster("start").bind("127.0.0.1", 0);
+        Instance cloudMetadata = Instance.of("db", "db-1", "169.254.169.254", 80);
+        RunningNode running = nodes.add(RunningNode.start(config));
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> running.register(cloudMetadata))
+                .withMessageContaining("link-local");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> RunningNode.startWith(config, self -> List.of(cloudMetadata)))
+                .withMessageContaining("link-local");
+        assertThat(running.registered()).isEmpty();
     }
 
     @Test

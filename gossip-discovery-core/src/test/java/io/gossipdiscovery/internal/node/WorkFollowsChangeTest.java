@@ -59,7 +59,7 @@ class WorkFollowsChangeTest {
             balancer.start("a", now).end(Outcome.SUCCESS, now + 40_000_000);
         }
         var callee = new CallReport.Callee(
-                "a-typical-name", balancer.window().series(0, end), 10, Symptom.ERROR, "", List.of(), false);
+                "a-typical-name", balancer.window().series(0, end), 10, Symptom.ERROR, false, List.of(), false);
         CallReport report = new CallReport(
                 "a-typical-name", Collections.nCopies(10, callee), callee.series(), List.of(), false, List.of());
 

@@ -3,22 +3,18 @@ package io.gossipdiscovery.internal.swim;
 import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.catalog.records.InstanceCodec;
 import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.internal.swim.message.Rumor;
-import io.gossipdiscovery.model.ExternalInstance;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.model.NodeProblem;
+import io.gossipdiscovery.model.ProblemKind;
 import java.io.ByteArrayOutputStream;
-import java.time.Duration;
-import java.time.Instant;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,20 +26,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LaterFieldsTest {
     private static final NodeId OWNER = nodeId(2, 1);
     private static final Instance OWN = Instance.of("shop", "shop-1", "10.9.0.1", 80);
-    private static final Instance EXTERNAL = Instance.of("db", "db-1", "10.9.0.2", 5432);
-    private static final Instance IMPORTED =
-            Instance.of("orders", "orders-1", "10.8.0.1", 80).withRemote(new Instance.Remote("us", true, true, 0));
-    private static final SiteLink LINK =
-            new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, "");
+    private static final NodeProblem PROBLEM = new NodeProblem(ProblemKind.TCP_BLOCKED, "p");
 
     private final TestNode node = TestNode.withMembers(OWNER);
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void anOlderNodeSkipsNewFieldsInOwnExternalAndImportedInstances(long seed) {
+    void anOlderNodeSkipsNewFieldsInItsRecords(long seed) {
         Random random = new Random(seed);
-        Rumor.Metadata first = metadata(1, fields(random), 0);
-        Rumor.Metadata second = metadata(2, fields(random), 0);
+        Rumor.Metadata first = metadata(1, fields(random));
+        Rumor.Metadata second = metadata(2, fields(random));
 
         node.receive(OWNER, first);
         assertKnown(1);
@@ -55,30 +47,11 @@ class LaterFieldsTest {
         assertThat(node.swim.viewHash()).isEqualTo(reference.swim.viewHash());
     }
 
-    @Test
-    void anOlderLinkNodeSkipsNewFieldsInWhatAnotherSiteSends() {
-        byte[] later = fields(new Random(1));
-        byte[] sent = join(instance(OWN, later), instance(IMPORTED, later));
-
-        assertThat(InstanceCodec.decodeAll(sent, 2, reason -> {})).containsExactly(OWN, IMPORTED);
-    }
-
-    @Test
-    void aStateOfALaterReleaseCountsAsSilent() {
-        node.receive(OWNER, metadata(1, new byte[0], 99));
-
-        assertThat(node.member(OWNER).links()).map(SiteLink::state).containsExactly(SiteLink.State.DISCONNECTED);
-    }
-
     private void assertKnown(long version) {
         Member member = node.member(OWNER);
         assertThat(member.metadata().orElseThrow().version()).isEqualTo(version);
         assertThat(member.instances()).containsExactly(OWN);
-        assertThat(member.externalInstances())
-                .containsExactly(
-                        new ExternalInstance(EXTERNAL, ExternalState.ELSEWHERE, 7, false),
-                        new ExternalInstance(IMPORTED, ExternalState.ELSEWHERE, 7, false));
-        assertThat(member.links()).containsExactly(LINK);
+        assertThat(member.problems()).containsExactly(PROBLEM);
         assertThat(node.rejections).isEmpty();
     }
 
@@ -88,28 +61,25 @@ class LaterFieldsTest {
         return bytes;
     }
 
-    private static Rumor.Metadata metadata(long version, byte[] later, int linkState) {
-        byte[] link = {2, 'e', 'u', 2, 'u', 's', 0, (byte) linkState, 0, 0, 0, 100};
+    private static Rumor.Metadata metadata(long version, byte[] later) {
+        byte[] problem = join(text("TCP_BLOCKED"), text("p"));
         byte[] content = join(
                 new byte[] {1, 1}, // the wire versions
                 join(new byte[] {1}, instance(OWN, later)),
-                join(new byte[] {2}, external(EXTERNAL, later)),
-                join(new byte[] {32 + 2}, external(IMPORTED, later)),
-                join(new byte[] {3}, group(link, later)),
+                join(new byte[] {2}, group(problem, later)),
                 // Two records of a later kind make the metadata large enough for deltas.
                 join(new byte[] {9}, group(new byte[127])),
                 join(new byte[] {32 + 9}, group(new byte[127])));
         return new Rumor.Metadata(OWNER, version, content);
     }
 
-    private static byte[] external(Instance instance, byte[] later) {
-        byte[] elsewhereWithVersion7 = {1, 7, 0};
-        return group(instance(instance, later), elsewhereWithVersion7, later);
+    private static byte[] instance(Instance instance, byte[] later) {
+        byte[] today = TestRecords.encode(instance);
+        return group(Arrays.copyOfRange(today, 1, today.length), later);
     }
 
-    private static byte[] instance(Instance instance, byte[] later) {
-        byte[] today = InstanceCodec.encode(instance);
-        return group(Arrays.copyOfRange(today, 1, today.length), later);
+    private static byte[] text(String text) {
+        return group(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** All groups of this test are shorter than 128 bytes, so their length has one byte. */

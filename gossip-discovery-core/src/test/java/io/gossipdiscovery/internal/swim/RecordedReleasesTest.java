@@ -12,8 +12,6 @@ import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.ExternalInstance;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
@@ -21,15 +19,12 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
-import io.gossipdiscovery.model.SiteLink;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -61,20 +56,9 @@ class RecordedReleasesTest {
             .withSecure(true)
             .withVersion("2.4.0")
             .withMetadata(Map.of("zone", "zürich-a"));
-    private static final Instance EXTERNAL =
+    private static final Instance DRAINING =
             Instance.of("billing", "billing-1", "billing.example.com", 8080).withStatus(InstanceStatus.DRAINING);
     private static final Instance DEREGISTERED = Instance.of("billing", "billing-2", "10.0.1.2", 8080);
-    private static final Instance IMPORTED = Instance.of("orders", "ingress", "west.example.com", 443)
-            .withRemote(new Instance.Remote("west", true, true, 4, 50));
-    private static final SiteLink LINK = new SiteLink(
-            "east",
-            "west",
-            1,
-            SiteLink.State.LINKED,
-            Instant.ofEpochSecond(1_800_000_000),
-            Duration.ofMillis(80),
-            "west lacks stock",
-            75);
 
     static List<Path> recordings() throws IOException {
         String version = System.getProperty("wire.record");
@@ -98,11 +82,7 @@ class RecordedReleasesTest {
         List<Member> members = alone.members(RECEIVER);
         Catalog catalog = new CatalogKeeper().update(members, 0);
         assertThat(catalog.all("orders")).map(CatalogEntry::instance).containsExactly(OWN);
-        assertThat(catalog.all("billing")).map(CatalogEntry::instance).containsExactly(EXTERNAL);
-        assertThat(catalog.all("billing").get(0).external())
-                .contains(new CatalogEntry.External(ExternalState.UNREACHABLE, 7));
-        assertThat(catalog.remote("orders")).map(CatalogEntry::instance).containsExactly(IMPORTED);
-        assertThat(members).flatMap(Member::links).containsExactly(LINK);
+        assertThat(catalog.all("billing")).map(CatalogEntry::instance).containsExactly(DRAINING);
         assertThat(members)
                 .flatMap(Member::problems)
                 .containsExactly(new NodeProblem(ProblemKind.BRIDGE_OPEN, "port 8500"));
@@ -149,14 +129,13 @@ class RecordedReleasesTest {
         });
         Swim agent = cluster.node(AGENT);
 
-        announce(cluster, new ExternalInstance(DEREGISTERED, ExternalState.ELSEWHERE, 1, false));
+        announce(cluster, List.of(OWN, DRAINING, DEREGISTERED));
         cluster.run(5);
         cluster.start(RECEIVER, AGENT);
         cluster.run(3);
-        ExternalInstance tombstone = new ExternalInstance(DEREGISTERED, ExternalState.ELSEWHERE, 2, true);
-        announce(cluster, tombstone);
+        announce(cluster, List.of(OWN, DRAINING));
         cluster.run(1);
-        announce(cluster, tombstone, new NodeProblem(ProblemKind.BRIDGE_OPEN, "port 8500"));
+        announce(cluster, List.of(OWN, DRAINING), new NodeProblem(ProblemKind.BRIDGE_OPEN, "port 8500"));
         agent.publish(cluster.nowNanos(), "prices", new byte[] {42});
         cluster.crash(CRASHING);
         cluster.run(10);
@@ -165,15 +144,10 @@ class RecordedReleasesTest {
         return lines;
     }
 
-    private static void announce(TestCluster cluster, ExternalInstance changing, NodeProblem... problems) {
-        List<ExternalInstance> external = List.of(
-                new ExternalInstance(EXTERNAL, ExternalState.UNREACHABLE, 7, false),
-                changing,
-                new ExternalInstance(IMPORTED, ExternalState.ELSEWHERE, 1, false));
-        RecordEncoder encoder = new RecordEncoder(new TreeMap<>());
-        cluster.node(AGENT)
-                .setRecords(
-                        cluster.nowNanos(), encoder.encode(List.of(OWN), external, List.of(LINK), List.of(problems)));
+    private static void announce(TestCluster cluster, List<Instance> instances, NodeProblem... problems) {
+        // The label makes the metadata large enough for deltas.
+        RecordEncoder encoder = new RecordEncoder(new TreeMap<>(Map.of("notes", "x".repeat(300))));
+        cluster.node(AGENT).setRecords(cluster.nowNanos(), encoder.encode(instances, List.of(problems)));
     }
 
     private static String line(PacketCipher cipher, TransportKind transport, Address from, ByteBuffer packet) {

@@ -214,7 +214,6 @@ class RegisteredInstancesTest {
     private static byte[] instance(String service, String id, String host, String... metadata) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         writeTexts(out, service, id);
-        out.write(0); // it runs in this site
         writeTexts(out, host);
         out.writeBytes(new byte[] {0, 80, 0, 0, 0}); // port 80, no TLS, UP, no version
         out.write(metadata.length / 2);

@@ -80,7 +80,7 @@ public final class TestCluster {
 
     public void register(NodeId id, Instance... instances) {
         RecordEncoder encoder = new RecordEncoder(config.labels());
-        node(id).setRecords(now, encoder.encode(List.of(instances), List.of(), List.of(), List.of()));
+        node(id).setRecords(now, encoder.encode(List.of(instances), List.of()));
     }
 
     public List<Member> members(NodeId id) {

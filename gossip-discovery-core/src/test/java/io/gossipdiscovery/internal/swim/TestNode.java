@@ -23,12 +23,10 @@ import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.Visibility;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -190,11 +188,7 @@ public final class TestNode implements Outbox, MemberListener {
     }
 
     public void setInstances(List<Instance> instances) {
-        setInstances(instances, List.of(), List.of());
-    }
-
-    public void setInstances(List<Instance> instances, List<ExternalInstance> external, List<SiteLink> links) {
-        swim.setRecords(now, encoder.encode(instances, external, links, List.of()));
+        swim.setRecords(now, encoder.encode(instances, List.of()));
     }
 
     public Member member(NodeId node) {

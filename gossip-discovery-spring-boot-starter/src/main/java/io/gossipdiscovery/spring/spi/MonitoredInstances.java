@@ -14,7 +14,7 @@ import java.util.List;
 @UnstableApi
 public interface MonitoredInstances {
 
-    /** Returns the instances of this site, or none if the node is not running. Does no I/O. */
+    /** Returns the instances, or none if the node is not running. Does no I/O. */
     List<Entry> list();
 
     /**

@@ -32,11 +32,9 @@ class LazyInitializationTest {
             "gossip.endpoint",
             "gossip.propertiesRefreshListener",
             "gossipReactiveDiscoveryClient",
-            "gossip.feignFailoverHeader",
             "gossip.webFluxGatewayFilter",
             "gossip.serviceBalancers",
             "gossip.balancerMeters",
-            "gossip.webClientFailoverHeader",
             "gossip.webClientFilter");
 
     private final Applications applications = new Applications(Applications.LOAD_BALANCER);

@@ -13,11 +13,9 @@ import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.ProblemKind;
-import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.NodeStarter;
@@ -25,7 +23,6 @@ import io.gossipdiscovery.test.internal.MemoryNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -290,7 +287,7 @@ final class Cluster implements AutoCloseable {
 
     /** Lets the member of an instance announce a problem of its own. An empty detail ends it. */
     void announce(String id, ProblemKind kind, String detail) {
-        members.get(id).externalInstances().announce(kind, Optional.of(detail).filter(it -> !it.isEmpty()));
+        members.get(id).diagnostics().announce(kind, Optional.of(detail).filter(it -> !it.isEmpty()));
     }
 
     /** Changes the status of an instance. */
@@ -299,30 +296,9 @@ final class Cluster implements AutoCloseable {
         member.register(member.registered().get(0).withStatus(status));
     }
 
-    /** Lets the member of an instance register another one. */
-    void register(String id, Instance external, ExternalState state) {
-        members.get(id).externalInstances().register(external, state);
-    }
-
-    /** Lets the member of an instance report a link from the site east to another one. */
-    void link(String id, String site, SiteLink.State state, String problem) {
-        int order = site.equals("west") ? 0 : 1;
-        Duration roundTrip = Duration.ofMillis(82 + 90 * order);
-        members.get(id)
-                .externalInstances()
-                .announce(new SiteLink("east", site, order, state, Instant.now(), roundTrip, problem));
-    }
-
-    /**
-     * Lets the member of an instance register the imports of a service such as {@code
-     * orders--west}.
-     */
-    void imports(String id, String service, int count, Instance.Remote remote) {
-        for (int i = 1; i <= count; i++) {
-            String host = "10.9.%d.%d".formatted(i / 250, i % 250 + 1);
-            Instance instance = Instance.of(service, service + "-" + i, host, 8080);
-            register(id, instance.withRemote(remote), ExternalState.ELSEWHERE);
-        }
+    /** Lets the member of an instance register another one, as an agent does. */
+    void register(String id, Instance instance) {
+        members.get(id).register(instance);
     }
 
     /** Adds a fact to the settings of an instance's member. */

@@ -71,7 +71,6 @@ class LargeClusterController {
                 members,
                 services,
                 real.absent(),
-                real.sites(),
                 real.events(),
                 real.counters(),
                 real.calls(),
@@ -156,7 +155,6 @@ class LargeClusterController {
                 instance.reason(),
                 instance.override(),
                 instance.ejection(),
-                null,
-                instance.registrar());
+                null);
     }
 }

@@ -1,9 +1,7 @@
 package io.gossipdiscovery.browser;
 
 import io.gossipdiscovery.internal.calls.balancer.Outcome;
-import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.model.SiteLink;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,29 +111,6 @@ class PicturesTest {
         browser.backdateCallers();
         browser.await(".counts", "agree");
         save("callers", "body", ".callees li:last-child small:last-child");
-    }
-
-    @Test
-    void failoverAndADisconnectedSite() throws IOException {
-        cluster.start("cart", "1.14.2", 1, 6);
-        cluster.start("edge", "1.2.0", 1, 2);
-        cluster.start("orders", "2.4.0", 1, 2);
-        cluster.awaitCallable(11);
-        for (String edge : List.of("edge-1", "edge-2")) {
-            cluster.link(edge, "west", SiteLink.State.LINKED, "");
-            cluster.link(edge, "south", SiteLink.State.DISCONNECTED, "south uses another key");
-            cluster.imports(edge, "ledger", 3, new Instance.Remote("west", true, false, 0));
-            cluster.imports(edge, "orders", 8, new Instance.Remote("west", false, true, 0));
-            cluster.imports(edge, "orders", 4, new Instance.Remote("south", false, true, 0));
-        }
-        browser.open(cluster.url("/actuator/gossip"));
-
-        List.of("orders-1", "orders-2").forEach(cluster::kill);
-
-        browser.await(".counts", "2 dead");
-        cluster.awaitAgreement();
-        browser.await(".counts", "agree");
-        save("sites", "body", ".sites");
     }
 
     private void save(String name, String first, String last) throws IOException {

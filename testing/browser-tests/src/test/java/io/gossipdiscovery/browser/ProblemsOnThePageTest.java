@@ -2,13 +2,12 @@ package io.gossipdiscovery.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
-import io.gossipdiscovery.model.SiteLink.State;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +34,10 @@ class ProblemsOnThePageTest {
         cluster.start("edge", "1.0.0", 1, 1);
         cluster.start("reports", "1.0.0", 1, 1);
         cluster.start("stock", "5.0.3", 1, 2);
-        cluster.register("agent-1", Instance.of("billing", "billing-1", "10.9.0.1", 80), ExternalState.ELSEWHERE);
+        // Nobody may check its port, so it stays a last resort after its agent has died.
+        Instance billing =
+                Instance.of("billing", "billing-1", "10.9.0.1", 80).withMetadata(Map.of(Instance.PROBE, "false"));
+        cluster.register("agent-1", billing);
         cluster.awaitCallable(7);
         browser.open(cluster.url("/actuator/gossip"));
         browser.await("main:not(:has(#problems))", "All 6 services are up.");
@@ -46,8 +48,6 @@ class ProblemsOnThePageTest {
         awaitHeadline(AMBER, "The bridge edge-1 is open to everybody. It asks for <b>no token</b>.", "open");
         cluster.announce("stock-1", ProblemKind.TCP_BLOCKED, "10.1.0.2:7946 does not receive TCP data from stock-1.");
         awaitHeadline(AMBER, "10.1.0.2:7946 does not receive TCP data from stock-1.", "tcp");
-        cluster.link("edge-1", "west", State.LINKED, "cannot connect to stock in west");
-        awaitHeadline(AMBER, "Site west is not fully usable. Reason: cannot connect to stock in west.", "site");
         cluster.keepFailing("stock");
         awaitHeadline(ALARM, "calls to stock fail", "calls");
         assertThat(browser.text(LIST)).doesNotContain("calls to stock");

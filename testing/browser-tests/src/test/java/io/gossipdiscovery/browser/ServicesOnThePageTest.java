@@ -2,10 +2,7 @@ package io.gossipdiscovery.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.model.ExternalState;
-import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -61,28 +58,6 @@ class ServicesOnThePageTest {
 
         browser.search("visits");
         browser.await(ALARM, "visits has no instance. Since");
-        assertThat(browser.consoleMessages()).isEmpty();
-    }
-
-    @Test
-    void anExternalInstanceNamesItsRegistrarAndOutlivesIt() {
-        cluster.start("edge", "1.0.0", 1, 2);
-        Map<String, String> notProbed = Map.of(Instance.PROBE, "false");
-        cluster.register(
-                "edge-1",
-                Instance.of("billing", "billing-1", "10.9.0.1", 80).withMetadata(notProbed),
-                ExternalState.ELSEWHERE);
-        cluster.register(
-                "edge-1", Instance.of("db", "db-1", "10.9.0.2", 5432).withMetadata(notProbed), ExternalState.BESIDE);
-        cluster.awaitCallable(5);
-        browser.open(cluster.url("/actuator/gossip"));
-        browser.await(CALM, "All 4 services are up.");
-        browser.await(".large-tiles [data-show='billing-1']", "registered by edge-1");
-
-        cluster.kill("edge-1");
-        browser.await(".large-tiles [data-show='billing-1']", "registered by edge-1, which has ended");
-        browser.click(".large-tiles [data-show='db-1'] small");
-        browser.await("aside", "No live member registers it any more.");
         assertThat(browser.consoleMessages()).isEmpty();
     }
 

@@ -14,15 +14,10 @@ import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.ExternalInstance;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.model.SiteLink;
 import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
@@ -87,22 +82,14 @@ final class Packets {
 
     static MemberMetadata records(NodeMetadata it) {
         RecordEncoder encoder = new RecordEncoder(it.labels());
-        return new MemberMetadata(
-                it.version(),
-                WireVersions.CURRENT,
-                encoder.encode(it.instances(), it.externalInstances(), it.links(), it.problems()));
+        return new MemberMetadata(it.version(), WireVersions.CURRENT, encoder.encode(it.instances(), it.problems()));
     }
 
     static NodeMetadata metadata() {
         Instance instance =
                 Instance.of("orders", "1", "10.0.0.2", 8080).withVersion("1.0").withMetadata(Map.of("k", "v"));
-        var external = new ExternalInstance(Instance.of("db", "1", "10.0.0.3", 5432), ExternalState.BESIDE, 1, false);
-        return new NodeMetadata(
-                1,
-                new TreeMap<>(Map.of("zone", "a")),
-                List.of(instance),
-                List.of(external),
-                List.of(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, "")));
+        Instance second = Instance.of("db", "1", "10.0.0.3", 5432);
+        return new NodeMetadata(1, new TreeMap<>(Map.of("zone", "a")), List.of(instance, second));
     }
 
     static byte[] write(NodeId sender, long targetGeneration, Message message, List<Rumor> rumors) {

@@ -26,20 +26,16 @@ class ReleaseGuideIT extends GuideWalkthrough {
     }
 
     @Test
-    void aWarmCanaryPassesOnceItHasHadRealTraffic() throws IOException {
+    void aNewVersionIsWarmBeforeItGetsCalls() throws IOException {
         ExampleCode.application(text("ApplicationRunner"), ORDERS)
                 .build(network, "orders.jar", Set.of(STARTER), "spring.application.name: orders");
         Machine machine = on("10.0.0.8");
-        machine.start("java -jar orders.jar --server.port=8081 --spring.application.version=1.4");
         machine.start(page.block("SPRING_APPLICATION_VERSION"));
         machine.check(page.block("gossip wait"));
-        assertThat(machine.attempt("gossip canary orders --version 1.5 --timeout 0")
-                        .output())
-                .contains("Undecided", "has reported no request");
 
         Server shop = machine.startApplication("shop", Set.of(STARTER), text("eager-load"), "calls: orders");
-        machine.run(page.block("gossip canary"));
 
-        assertThat(shop.output()).contains("call: warm").doesNotContain(Application.FAILED);
+        shop.awaitAnswersFrom("warm");
+        assertThat(shop.output()).doesNotContain(Application.FAILED);
     }
 }

@@ -2,7 +2,6 @@ package io.gossipdiscovery.integration;
 
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.util.ArrayList;
@@ -38,7 +37,7 @@ final class ComparedCallers {
                 applications.start(WebApplicationType.NONE, "caller", Application.class, all.toArray(String[]::new));
         if (isOurs) {
             GossipNode node = caller.getBean(GossipNode.class);
-            instances.forEach(it -> node.discovery().externalInstances().register(it, ExternalState.ELSEWHERE));
+            instances.forEach(node.discovery()::register);
             await().atMost(Http.LIMIT)
                     .until(() -> node.catalog().all(instances.get(0).service()).size() == instances.size());
         }

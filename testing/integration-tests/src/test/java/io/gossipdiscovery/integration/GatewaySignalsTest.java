@@ -95,14 +95,9 @@ class GatewaySignalsTest {
     }
 
     @Test
-    void uploadsThatStallCauseNoFailover() throws IOException {
-        Backend far = backend();
-        register("uploads", backend().port());
-        Sites.importIngress(
-                gateway.getBean(GossipNode.class).discovery(),
-                "us",
-                0,
-                Instance.of("uploads", "ingress", "127.0.0.1", far.port()));
+    void uploadsThatStallAreNoFailuresOfTheInstance() throws IOException {
+        int port = backend().port();
+        register("uploads", port);
 
         for (int i = 0; i < 10; i++) {
             try (Socket client = new Socket("127.0.0.1", Integer.parseInt(Applications.port(gateway)))) {
@@ -114,11 +109,15 @@ class GatewaySignalsTest {
             }
         }
 
-        GossipNode node = gateway.getBean(GossipNode.class);
         assertThat(gateway.getBean(ServiceBalancers.class)
-                        .select(node.catalog(), "uploads", System.nanoTime())
-                        .failover())
-                .isEmpty();
+                        .balancer("uploads")
+                        .orElseThrow()
+                        .balancer()
+                        .snapshot(System.nanoTime())
+                        .statistics()
+                        .get(new Target("127.0.0.1", port))
+                        .failures())
+                .isZero();
     }
 
     private Backend backend() throws IOException {

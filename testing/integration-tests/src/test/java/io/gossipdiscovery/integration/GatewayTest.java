@@ -5,15 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.catalog.ExternalInstances;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -116,35 +111,6 @@ class GatewayTest {
                         .containsOnlyOnce("The route with-filter")
                         .containsOnlyOnce("The route guard misses requests for /*/secret/**")
                         .doesNotContain("The route in-front", "The route similar"));
-    }
-
-    @Test
-    void aRouteStaysDuringAFailover() throws Exception {
-        ConfigurableApplicationContext near = applications.start("orders", ShopApplication.class);
-        try (Backend far = Backend.plain()) {
-            ExternalInstances link =
-                    gateway.getBean(GossipNode.class).discovery().externalInstances();
-            link.announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, ""));
-            Instance ledger = Instance.of("ledger", "far", "127.0.0.1", far.port())
-                    .withRemote(new Instance.Remote("us", true, false, 0));
-            link.register(
-                    ledger.withService("orders").withRemote(new Instance.Remote("us", false, true, 0)),
-                    ExternalState.ELSEWHERE);
-            link.register(ledger, ExternalState.ELSEWHERE);
-            await().atMost(LIMIT).until(() -> get(gateway, "ledger--us").statusCode() == 200);
-            await().atMost(LIMIT).until(() -> get(gateway, "orders").body().equals(Applications.port(near)));
-            assertThat(get(gateway, "orders--us").statusCode()).isEqualTo(404);
-
-            Applications.kill(near);
-            GossipNode node = gateway.getBean(GossipNode.class);
-            await().atMost(LIMIT).until(() -> node.catalog().all("orders").isEmpty());
-            link.register(ledger.withService("later"), ExternalState.ELSEWHERE);
-            await("newer routes")
-                    .atMost(LIMIT)
-                    .until(() -> get(gateway, "later--us").statusCode() == 200);
-
-            assertThat(get(gateway, "orders").statusCode()).isEqualTo(200);
-        }
     }
 
     @Test

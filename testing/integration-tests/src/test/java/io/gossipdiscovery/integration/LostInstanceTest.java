@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossipdiscovery.GossipConfig;
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.processes.ChildProcess;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -164,20 +163,19 @@ class LostInstanceTest {
                 // Each client gets a new port, because the previous one has been ejected.
                 Instance unreachable = Instance.of(SERVICE, "at-" + port, host, port++);
                 var application = callers.byName.get(client).application();
-                var instances =
-                        application.getBean(GossipNode.class).discovery().externalInstances();
+                GossipDiscovery node = application.getBean(GossipNode.class).discovery();
                 FunctionCounter ejections = application
                         .getBean(MeterRegistry.class)
                         .get("gossip.ejections")
                         .functionCounter();
                 double before = ejections.count();
 
-                instances.register(unreachable, ExternalState.ELSEWHERE);
+                node.register(unreachable);
                 await(client).atMost(LIMIT).until(() -> {
                     call(client, "GET");
                     return ejections.count() > before;
                 });
-                instances.deregister(unreachable.key());
+                node.deregister(unreachable);
             }
         }
 

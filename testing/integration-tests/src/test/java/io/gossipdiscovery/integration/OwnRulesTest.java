@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -182,51 +180,6 @@ class OwnRulesTest {
         for (ConfigurableApplicationContext caller : List.of(plain, ours, ours)) {
             assertThatException().isThrownBy(() -> call(caller, "pinned", "X-SC-LB-Hint", "red"));
         }
-    }
-
-    @Test
-    void anOwnBalancerGetsNoStandbyInstanceWhileThereIsAHealthyOne() throws IOException {
-        try (Backend far = Backend.plain()) {
-            Sites.importIngress(
-                    ours.getBean(GossipNode.class).discovery(),
-                    "us",
-                    0,
-                    Instance.of("own", "ingress", "127.0.0.1", far.port()));
-
-            assertThat(call(ours, "own")).containsOnly(CALLS / 3);
-            assertThat(far.arrivals).isEmpty();
-        }
-    }
-
-    @Test
-    void anOwnSupplierGetsTheStandbySiteOnceNoLocalInstanceIsLeft() throws IOException {
-        try (Backend far = Backend.plain()) {
-            GossipDiscovery node = ours.getBean(GossipNode.class).discovery();
-            node.select("asynchronous").instances().forEach(node::deregister);
-            Sites.importIngress(
-                    ours.getBean(GossipNode.class).discovery(),
-                    "us",
-                    0,
-                    Instance.of("asynchronous", "ingress", "127.0.0.1", far.port()));
-
-            call(ours, "asynchronous");
-
-            assertThat(far.arrivals).hasSize(CALLS);
-        }
-    }
-
-    @Test
-    void noFailoverIsReportedIfASupplierPreventsIt() {
-        GossipNode node = ours.getBean(GossipNode.class);
-        backends.get("frozen-list").forEach(it -> it.answerWith("503 Service Unavailable"));
-        Sites.importIngress(node.discovery(), "us", 0, Instance.of("frozen-list", "ingress", "127.0.0.1", 1));
-
-        assertThat(call(ours, "frozen-list")).allMatch(it -> it > 0);
-
-        assertThat(ours.getBean(ServiceBalancers.class)
-                        .select(node.catalog(), "frozen-list", System.nanoTime())
-                        .failover())
-                .isEmpty();
     }
 
     @Test

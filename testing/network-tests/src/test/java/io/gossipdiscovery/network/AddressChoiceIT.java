@@ -3,7 +3,6 @@ package io.gossipdiscovery.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.network.sites.Sites;
 import io.gossipdiscovery.processes.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @RequiresNamespaces
 class AddressChoiceIT {
+    private static final Path JAR = Path.of("../../extensions/cli/target/gossip.jar");
 
     private final Namespace node = Namespace.open();
     private final Namespace peer = node.openNeighbor();
@@ -217,7 +217,7 @@ class AddressChoiceIT {
                 "-Dsun.net.inetaddr.negative.ttl=0",
                 "-Djava.net.preferIPv6Addresses=" + prefersIpv6,
                 "-jar",
-                Sites.JAR.toAbsolutePath().toString()));
+                JAR.toAbsolutePath().toString()));
         command.addAll(arguments);
         command.add("--key-file=" + hosts.resolveSibling("key"));
         return command;

@@ -36,14 +36,4 @@ class ManifestsIT {
 
         assertThat(log).contains("Registered orders").doesNotContain("is ignored");
     }
-
-    /** {@code IngressIT} in the network tests runs the agents of these files. */
-    @Test
-    void kubernetesAcceptsTheManifestsOfTheSites(Shop shop) {
-        for (String file : List.of("sites-east.yaml", "sites-west.yaml")) {
-            String path = Namespace.MANIFESTS.resolve(file).toString();
-            // A pod that breaks the namespace's security standard causes a warning.
-            shop.namespace().kubectl("apply", "--filename", path, "--dry-run=server", "--warnings-as-errors");
-        }
-    }
 }

@@ -55,12 +55,12 @@ final class SimCatalog implements CatalogDriver.Host {
     }
 
     private Result resultOf(PortCheckScheduler.InstanceCheck check) {
-        return check.node()
-                .map(it ->
-                        world.node(SimAddresses.node(it.address(), world.nodes().size())))
-                .filter(it -> !it.isAlive())
-                .map(it -> it.refusesConnections() ? Result.REFUSED : Result.NO_REPLY)
-                .orElse(Result.ACCEPTED);
+        SimNode owner = world.node(
+                SimAddresses.node(check.node().address(), world.nodes().size()));
+        if (owner.isAlive()) {
+            return Result.ACCEPTED;
+        }
+        return owner.refusesConnections() ? Result.REFUSED : Result.NO_REPLY;
     }
 
     @Override

@@ -2,10 +2,7 @@ package io.gossipdiscovery.sim;
 
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.ProblemKind;
-import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.sim.network.SimNetwork;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.sim.runtime.SimFailure;
@@ -15,7 +12,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.IntStream;
@@ -174,22 +170,6 @@ public final class SimCluster {
     public void setInstances(int node, List<Instance> instances) {
         world.trace().note(node, "instances", instances.size());
         command(node, "change its instances", (it, now) -> it.setInstances(now, instances));
-    }
-
-    /** Replaces the instances that a node registers for others. */
-    public void setExternal(int node, List<ExternalInstance> external) {
-        setExternal(node, external, List.of());
-    }
-
-    /** Replaces the instances that a node registers for others, and its links to other sites. */
-    public void setExternal(int node, List<ExternalInstance> external, List<SiteLink> links) {
-        world.trace().note(node, "registers", external.size());
-        command(node, "register instances", (it, now) -> it.setExternal(now, external, links));
-    }
-
-    /** Lets a node announce a problem of its own, or its end. */
-    public void setProblem(int node, ProblemKind kind, Optional<String> detail) {
-        command(node, "announce a problem", (it, now) -> it.setProblem(now, kind, detail));
     }
 
     /** Replaces the seeds of a node, as a new answer from DNS does. */

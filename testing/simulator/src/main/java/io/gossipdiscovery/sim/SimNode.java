@@ -151,11 +151,6 @@ public final class SimNode implements Host {
         return protocol.hasViewOfPeer();
     }
 
-    /** Whether the present process assumes that it is cut off. */
-    public boolean isIsolated() {
-        return protocol.isIsolated();
-    }
-
     /** Whether the present process is learning the cluster again, so its members are incomplete. */
     public boolean isRejoining() {
         return output.isRejoining();

@@ -15,13 +15,11 @@ import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.internal.swim.runtime.TransportFault;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
-import io.gossipdiscovery.model.SiteLink;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,8 +55,6 @@ public class SwimProtocol {
     private boolean isTransportFaultChanged;
 
     private List<Instance> instances = List.of();
-    private List<ExternalInstance> external = List.of();
-    private List<SiteLink> links = List.of();
 
     public SwimProtocol(
             NodeId self, NodeConfig config, RandomGenerator random, Outbox outbox, SwimListener... listeners) {
@@ -89,19 +85,8 @@ public class SwimProtocol {
     }
 
     public void setInstances(long nowNanos, List<Instance> instances) {
-        swim.setRecords(nowNanos, records(instances, external, links));
+        swim.setRecords(nowNanos, records(instances));
         this.instances = instances;
-    }
-
-    public void setExternal(long nowNanos, List<ExternalInstance> external, List<SiteLink> links) {
-        swim.setRecords(nowNanos, records(instances, external, links));
-        this.external = external;
-        this.links = links;
-    }
-
-    public void setProblem(long nowNanos, ProblemKind kind, Optional<String> detail) {
-        storeProblem(kind, detail);
-        swim.setRecords(nowNanos, records(instances, external, links));
     }
 
     private void storeProblem(ProblemKind kind, Optional<String> detail) {
@@ -109,16 +94,15 @@ public class SwimProtocol {
     }
 
     /** Returns what this node announces. A test can add records of an invented kind. */
-    protected List<MetadataRecord> records(
-            List<Instance> instances, List<ExternalInstance> external, List<SiteLink> links) {
-        return encoder.encode(instances, external, links, List.copyOf(problems.values()));
+    protected List<MetadataRecord> records(List<Instance> instances) {
+        return encoder.encode(instances, List.copyOf(problems.values()));
     }
 
     /** Announces a transport fault after the protocol has returned, because it is not reentrant. */
     private void announceTransportFault(long nowNanos) {
         if (isTransportFaultChanged) {
             isTransportFaultChanged = false;
-            swim.setRecords(nowNanos, records(instances, external, links));
+            swim.setRecords(nowNanos, records(instances));
         }
     }
 
@@ -198,10 +182,6 @@ public class SwimProtocol {
 
     public boolean hasViewOfPeer() {
         return swim.hasViewOfPeer();
-    }
-
-    public boolean isIsolated() {
-        return swim.isIsolated();
     }
 
     public int localHealth() {

@@ -121,9 +121,7 @@ interface Client {
 
         @Override
         public void update(Selection selection) {
-            List<Candidate<Endpoint>> candidates = selection
-                    .candidates(it -> registry.endpointOf(it).copy())
-                    .stream()
+            List<Candidate<Endpoint>> candidates = selection.candidates(registry::endpointOf).stream()
                     .map(this::describe)
                     .toList();
             listed = PriorityOrder.preferred(candidates, it -> it).stream()

@@ -1,9 +1,7 @@
 package io.gossipdiscovery.calls;
 
-import java.util.List;
-
 /**
- * A service that runs in zones and sites, the applications that call it, and some trouble. All is
+ * A service that runs in zones, the applications that call it, and some trouble. All is
  * well until {@link #TROUBLE_STARTS}, and calls are measured from then on.
  *
  * @param seed decides the requests of each run
@@ -15,25 +13,14 @@ record Deployment(long seed, Layout layout, Clients clients, Trouble trouble) {
     /**
      * Where the service runs.
      *
-     * @param local the number of instances in the site of the callers
-     * @param zones the local instances are spread over this many zones. If there are several, each
-     *     caller prefers its own
-     * @param standbys the other sites, in the order of failover
-     * @param unlisted the number of further local instances that only gossip knows, but not the
-     *     other registry of a migration
+     * @param listed the number of instances that the control knows
+     * @param zones the instances are spread over this many zones. If there are several, each caller
+     *     prefers its own
+     * @param standbys the number of further instances that only gossip knows, but not the other
+     *     registry of a migration
+     * @param hasWorkingStandbys false if the standbys answer each call with 404, as with a wrong context path
      */
-    record Layout(int local, int zones, List<Standby> standbys, int unlisted) {}
-
-    /**
-     * Another site. If it has an ingress, callers see that in place of its instances.
-     *
-     * @param hasRoute false if the ingress lacks a route for the service, and answers with 404
-     */
-    record Standby(int instances, boolean hasIngress, boolean hasRoute) {
-        Standby(int instances, boolean hasIngress) {
-            this(instances, hasIngress, true);
-        }
-    }
+    record Layout(int listed, int zones, int standbys, boolean hasWorkingStandbys) {}
 
     /**
      * The calling applications.
@@ -56,13 +43,12 @@ record Deployment(long seed, Layout layout, Clients clients, Trouble trouble) {
     /**
      * What goes wrong.
      *
-     * @param departed the number of local instances that leave the catalog
      * @param victims the instances that show the symptom
      * @param share the share of requests that a wrong answer hits
      * @param seconds how long the symptom lasts
      * @param period the time after which the symptom comes again
      */
-    record Trouble(int departed, Victims victims, Symptom symptom, double share, double seconds, double period) {
+    record Trouble(Victims victims, Symptom symptom, double share, double seconds, double period) {
         boolean isActive(double now) {
             return now >= TROUBLE_STARTS && (now - TROUBLE_STARTS) % period < seconds;
         }
@@ -76,18 +62,16 @@ record Deployment(long seed, Layout layout, Clients clients, Trouble trouble) {
         NOBODY,
         FIRST_INSTANCE,
         FIRST_ZONE,
-        /** The local instances that both registries list. */
-        LOCAL_SITE,
-        FIRST_STANDBY,
+        /** The instances that both registries list. */
+        LISTED,
         EVERYBODY;
 
         boolean include(Endpoint endpoint) {
             return switch (this) {
                 case NOBODY -> false;
-                case FIRST_INSTANCE -> endpoint.isLocal() && endpoint.number() == 0;
-                case FIRST_ZONE -> endpoint.isLocal() && endpoint.zone() == 0;
-                case LOCAL_SITE -> endpoint.isLocal() && endpoint.isListed();
-                case FIRST_STANDBY -> endpoint.site() == 1;
+                case FIRST_INSTANCE -> endpoint.number() == 0;
+                case FIRST_ZONE -> endpoint.zone() == 0;
+                case LISTED -> endpoint.isListed();
                 case EVERYBODY -> true;
             };
         }
@@ -120,18 +104,18 @@ record Deployment(long seed, Layout layout, Clients clients, Trouble trouble) {
         }
     }
 
-    /** Returns whether no instance is missing, and none does anything worse than a 4xx. */
+    /** Returns whether no instance does anything worse than a 4xx. */
     boolean givesNoReasonToFailover() {
-        return trouble.departed == 0 && (trouble.victims == Victims.NOBODY || trouble.symptom.is4xx());
+        return trouble.victims == Victims.NOBODY || trouble.symptom.is4xx();
     }
 
-    /** Returns whether the instances of all sites give the same wrong answers for good. */
+    /** Returns whether the listed instances and the standbys give the same wrong answers for good. */
     boolean failsAlikeEverywhere() {
         return trouble.victims == Victims.EVERYBODY
                 && !trouble.symptom.is4xx()
                 && !trouble.symptom.preventsConnections()
                 && trouble.isLasting()
-                && !layout.standbys.isEmpty();
+                && layout.standbys > 0;
     }
 
     /** Returns whether some instances stop for good, while they remain listed. */

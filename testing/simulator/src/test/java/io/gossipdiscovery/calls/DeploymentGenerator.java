@@ -5,14 +5,12 @@ import static io.gossipdiscovery.calls.Deployment.SECONDS;
 import io.gossipdiscovery.calls.Deployment.Clients;
 import io.gossipdiscovery.calls.Deployment.Layout;
 import io.gossipdiscovery.calls.Deployment.Retries;
-import io.gossipdiscovery.calls.Deployment.Standby;
 import io.gossipdiscovery.calls.Deployment.Symptom;
 import io.gossipdiscovery.calls.Deployment.Trouble;
 import io.gossipdiscovery.calls.Deployment.Victims;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Draws a {@link Deployment} from a seed. Layout, rules, retries and trouble combine freely. */
 final class DeploymentGenerator {
@@ -33,55 +31,48 @@ final class DeploymentGenerator {
     }
 
     /**
-     * Draws a deployment whose local instances leave while the first standby site answers each call
-     * with 502. The second one is healthy and large enough. Nobody retries.
+     * Draws a deployment whose listed instances answer each call with 502. The standbys are healthy and
+     * numerous enough. Nobody retries.
      */
-    static Deployment withBrokenStandby(long seed) {
+    static Deployment withBrokenListedInstances(long seed) {
         DeploymentGenerator generator = new DeploymentGenerator(seed);
         Dice dice = generator.dice;
-        int local = dice.whole(1, 8);
-        List<Standby> standbys = List.of(
-                new Standby((int) dice.logUniform(1, 31), dice.chance(0.5)),
-                new Standby(local + dice.whole(0, 4), dice.chance(0.5)));
+        int listed = (int) dice.logUniform(1, 31);
         return new Deployment(
                 seed,
-                new Layout(local, 1, standbys, 0),
+                new Layout(listed, 1, listed + dice.whole(0, 4), true),
                 generator.drawClients(10, Retries.NONE, Rule.NONE),
-                new Trouble(local, Victims.FIRST_STANDBY, Symptom.ANSWERS_502, 1, SECONDS, SECONDS));
+                new Trouble(Victims.LISTED, Symptom.ANSWERS_502, 1, SECONDS, SECONDS));
     }
 
     /**
-     * Draws a deployment whose local instances fail some of their calls. This is the first
-     * failover, so nobody has noticed that the standby's ingress lacks the route.
+     * Draws a deployment whose listed instances fail some of their calls. This is the first
+     * failover, so nobody has noticed that the standbys answer with 404.
      */
-    static Deployment withUnroutedStandby(long seed) {
+    static Deployment withBrokenStandbys(long seed) {
         DeploymentGenerator generator = new DeploymentGenerator(seed);
         Dice dice = generator.dice;
-        int local = dice.whole(1, 4);
+        int listed = dice.whole(1, 4);
         double seconds = dice.chance(0.5) ? SECONDS : dice.logUniform(2, 60);
         return new Deployment(
                 seed,
-                new Layout(local, 1, List.of(new Standby(local, true, false)), 0),
+                new Layout(listed, 1, listed, false),
                 generator.drawClients(2, generator.drawRetries(), Rule.NONE),
-                new Trouble(0, Victims.LOCAL_SITE, Symptom.ANSWERS_502, dice.uniform(0.3, 1), seconds, SECONDS));
+                new Trouble(Victims.LISTED, Symptom.ANSWERS_502, dice.uniform(0.3, 1), seconds, SECONDS));
     }
 
     /** Draws a healthy deployment whose callers cancel their calls for a minute. */
     static Deployment withCancelledCalls(long seed) {
         Deployment drawn = generate(seed);
-        Trouble trouble = new Trouble(0, Victims.EVERYBODY, Symptom.CANCELLED, 1, 60, SECONDS);
+        Trouble trouble = new Trouble(Victims.EVERYBODY, Symptom.CANCELLED, 1, 60, SECONDS);
         return new Deployment(seed, drawn.layout(), drawn.clients(), trouble);
     }
 
     private Layout drawLayout() {
-        int local = dice.whole(1, 8);
-        int zones = dice.chance(0.3) ? Math.min(local, dice.whole(2, 3)) : 1;
-        int sites = dice.chance(0.65) ? dice.whole(1, 2) : 0;
-        List<Standby> standbys = Stream.generate(() -> new Standby(dice.whole(1, 8), dice.chance(0.4)))
-                .limit(sites)
-                .toList();
-        int unlisted = sites == 0 && dice.chance(0.5) ? dice.whole(1, local) : 0;
-        return new Layout(local, zones, standbys, unlisted);
+        int listed = dice.whole(1, 8);
+        int zones = dice.chance(0.3) ? Math.min(listed, dice.whole(2, 3)) : 1;
+        int standbys = dice.chance(0.65) ? dice.whole(1, 8) : 0;
+        return new Layout(listed, zones, standbys, true);
     }
 
     private Retries drawRetries() {
@@ -101,23 +92,15 @@ final class DeploymentGenerator {
     }
 
     private Trouble drawTrouble(Layout layout) {
-        boolean hasStandby = !layout.standbys().isEmpty();
         List<Victims> possible = new ArrayList<>(List.of(Victims.values()));
         possible.removeIf(it -> it == Victims.FIRST_ZONE && layout.zones() == 1);
-        possible.removeIf(it -> it == Victims.FIRST_STANDBY && !hasStandby);
         Victims victims = dice.oneOf(possible);
-
-        // A sick standby site matters only if it gets calls.
-        int departed = 0;
-        if (hasStandby && (victims == Victims.FIRST_STANDBY || dice.chance(0.3))) {
-            departed = dice.chance(0.4) ? layout.local() : dice.whole(1, layout.local());
-        }
         Symptom symptom = dice.oneOf(List.copyOf(EnumSet.complementOf(EnumSet.of(Symptom.CANCELLED))));
         boolean isPartial = !symptom.preventsConnections() && dice.chance(victims == Victims.EVERYBODY ? 0.8 : 0.3);
         double share = isPartial ? dice.uniform(0.3, 1) : 1;
         double seconds = dice.chance(0.5) ? SECONDS : dice.logUniform(2, 60);
         boolean flaps = seconds < SECONDS && dice.chance(0.5);
         double period = flaps ? seconds + dice.logUniform(2, 40) : SECONDS;
-        return new Trouble(departed, victims, symptom, share, seconds, period);
+        return new Trouble(victims, symptom, share, seconds, period);
     }
 }

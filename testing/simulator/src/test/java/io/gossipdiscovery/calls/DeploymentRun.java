@@ -26,8 +26,7 @@ final class DeploymentRun {
     /** The zone of a caller that prefers none. */
     static final int NO_ZONE = -2;
 
-    private static final double LOCAL_ROUND_TRIP = 0.001;
-    private static final double REMOTE_ROUND_TRIP = 0.04;
+    private static final double ROUND_TRIP = 0.001;
     private static final double CONNECT_TIMEOUT = 1;
 
     /** Each caller serves this many sessions at the same time. */
@@ -47,7 +46,6 @@ final class DeploymentRun {
         final Client.RoundRobin control;
 
         final Set<Target> refusedBy = new HashSet<>();
-        List<Endpoint> known = List.of();
 
         /** The host that has last answered in each session. */
         final Map<Integer, String> sessions = new HashMap<>();
@@ -100,9 +98,8 @@ final class DeploymentRun {
     }
 
     private void run(double measuredFrom) {
-        announce(0);
+        announce();
         startWorkers();
-        timeline.at(TROUBLE_STARTS, () -> announce(trouble.departed()));
         double rate = clients.callers() * clients.rate();
         for (double now = 0; now < SECONDS; now += requestDice.gap(rate)) {
             timeline.advanceTo(now);
@@ -121,15 +118,11 @@ final class DeploymentRun {
         tally.runs++;
     }
 
-    private void announce(int departed) {
-        for (int caller = 0; caller < applications.size(); caller++) {
-            Selection selection = registry.select(caller, departed);
-            Application application = applications.get(caller);
+    private void announce() {
+        Selection selection = registry.select();
+        for (Application application : applications) {
             application.client.update(selection);
             application.control.update(selection);
-            application.known = selection.candidates().stream()
-                    .map(it -> registry.endpointOf(it.instance().instance()))
-                    .toList();
         }
     }
 
@@ -147,7 +140,7 @@ final class DeploymentRun {
         int count = (int) Math.ceil(highestRate * clients.work() / clients.load());
         for (Endpoint endpoint : registry.endpoints()) {
             endpoints.put(endpoint.target(), endpoint);
-            workers.put(endpoint.target(), new Workers(count * endpoint.instances()));
+            workers.put(endpoint.target(), new Workers(count));
         }
     }
 
@@ -212,10 +205,10 @@ final class DeploymentRun {
         if (hasVersions && controlKeepsVersion && chosen.version() != version) {
             tally.relaxedVersions++;
         }
-        // If only another site has the requested version, the call has to go there.
+        // If only a standby has the requested version, the call has to go there.
         if (!ofControl.isEmpty()) {
             tally.attempts++;
-            tally.crossSiteAttempts += chosen.isLocal() ? 0 : 1;
+            tally.standbyAttempts += chosen.isListed() ? 0 : 1;
         }
         if (request.from.refusedBy.contains(chosen.target())
                 && connect(chosen).isPresent()
@@ -228,7 +221,7 @@ final class DeploymentRun {
     private List<Endpoint> alternatives(Request request) {
         return clients.rule().seesOnlyListedInstances()
                 ? request.from.control.allowed(request.wish)
-                : request.from.known;
+                : List.copyOf(registry.endpoints());
     }
 
     private void startChecks(Application application) {
@@ -255,18 +248,14 @@ final class DeploymentRun {
 
     private double connectSeconds(Endpoint endpoint) {
         boolean isSilent = isSick(endpoint) && trouble.symptom() == Symptom.SILENT;
-        return isSilent ? CONNECT_TIMEOUT : roundTrip(endpoint);
-    }
-
-    private static double roundTrip(Endpoint endpoint) {
-        return endpoint.isLocal() ? LOCAL_ROUND_TRIP : REMOTE_ROUND_TRIP;
+        return isSilent ? CONNECT_TIMEOUT : ROUND_TRIP;
     }
 
     private record Response(Outcome outcome, double time) {}
 
     /** As with a servlet, the work on a request goes on although its caller has given up. */
     private Response respond(Endpoint endpoint, Request request) {
-        double atOnce = timeline.now() + roundTrip(endpoint);
+        double atOnce = timeline.now() + ROUND_TRIP;
         Response timeout = new Response(Outcome.TIMEOUT, timeline.now() + clients.timeout());
         if (isSick(endpoint) && faultDice.chance(trouble.share())) {
             return switch (trouble.symptom()) {
@@ -274,18 +263,17 @@ final class DeploymentRun {
                 case ANSWERS_429 -> new Response(Outcome.ofHttpStatus(429), atOnce);
                 case ANSWERS_502 -> new Response(Outcome.ofHttpStatus(502), atOnce);
                 case ANSWERS_503 -> new Response(Outcome.ofHttpStatus(503), atOnce);
-                case CANCELLED -> new Response(Outcome.TIMEOUT, timeline.now() + LOCAL_ROUND_TRIP);
+                case CANCELLED -> new Response(Outcome.TIMEOUT, atOnce);
                 case HANGS, REFUSES, SILENT -> timeout;
             };
         }
-        if (!endpoint.isLocal()
-                && !deployment.layout().standbys().get(endpoint.site() - 1).hasRoute()) {
+        if (!endpoint.isListed() && !deployment.layout().hasWorkingStandbys()) {
             return new Response(Outcome.ofHttpStatus(404), atOnce);
         }
         Workers own = workers.get(endpoint.target());
         double end = own.nextStart(timeline.now()) + request.work;
         own.occupyUntil(end);
-        double arrival = end + roundTrip(endpoint);
+        double arrival = end + ROUND_TRIP;
         return arrival > timeout.time ? timeout : new Response(Outcome.SUCCESS, arrival);
     }
 }

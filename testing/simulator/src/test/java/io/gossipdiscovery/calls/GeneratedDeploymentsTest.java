@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the caller with round robin where there are retries, zones, sites, a second registry,
+ * Compares the caller with round robin where there are retries, zones, a second registry,
  * failed connections and the application's own rules. {@code -Dsim.calls=1-600} selects other
  * seeds. Tune the caller on those, so that the default seeds remain an independent check.
  */
@@ -41,30 +41,26 @@ class GeneratedDeploymentsTest {
     }
 
     @Test
-    void noCallLeavesASiteThatIsHealthyOrOnlyAnswersWith4xx() {
+    void noCallGoesToAStandbyWhileTheOthersAreHealthyOrOnlyAnswerWith4xx() {
         Results<Deployment> calm = results.where(Deployment::givesNoReasonToFailover);
 
-        assertThat(calm.describe(it -> it.ours().crossSiteAttempts > 0)).isEmpty();
+        assertThat(calm.describe(it -> it.ours().standbyAttempts > 0)).isEmpty();
     }
 
     /**
-     * Some calls must go elsewhere to learn that it is no better there. A subset is an exception:
-     * its calls move to the subset of all sites, which may have no local instance.
+     * Some calls must go elsewhere to learn that it is no better there.
      */
     @Test
-    void ifAllSitesFailAlikeMostCallsStayWhereTheyWere() {
+    void ifAllInstancesFailAlikeMostCallsStayWhereTheyWere() {
         // Few deployments are of this kind, so the average needs those of all seeds.
-        LongPredicate isAlike = seed -> {
-            Deployment it = DeploymentGenerator.generate(seed);
-            return it.failsAlikeEverywhere() && it.clients().rule() != Rule.SUBSET;
-        };
+        LongPredicate isAlike = seed -> DeploymentGenerator.generate(seed).failsAlikeEverywhere();
         Results<Deployment> alike = Results.of(
                 Results.allSeeds().filter(isAlike), DeploymentGenerator::generate, it -> DeploymentRun.compare(it, 0));
         ToDoubleFunction<Comparison> moved =
-                it -> Math.abs(it.ours().crossSitePercent() - it.control().crossSitePercent());
+                it -> Math.abs(it.ours().standbyPercent() - it.control().standbyPercent());
 
-        Results.printRow("all sites fail alike: moved calls on average, %", alike.average(moved));
-        Results.printRow("all sites fail alike: moved calls at most, %", alike.max(moved));
+        Results.printRow("all instances fail alike: moved calls on average, %", alike.average(moved));
+        Results.printRow("all instances fail alike: moved calls at most, %", alike.max(moved));
         assertThat(alike.average(moved)).isLessThanOrEqualTo(10);
     }
 
@@ -77,35 +73,35 @@ class GeneratedDeploymentsTest {
     }
 
     @Test
-    void noCallLeavesAHealthySiteBecauseOthersWereCancelled() {
+    void noCallGoesToAStandbyBecauseOthersWereCancelled() {
         Results<Deployment> cancelled = Results.of(
                 Results.seeds().limit(SeedCount.of(30)),
                 DeploymentGenerator::withCancelledCalls,
                 it -> DeploymentRun.compare(it, 0));
 
-        assertThat(cancelled.describe(it -> it.ours().crossSiteAttempts > 0)).isEmpty();
+        assertThat(cancelled.describe(it -> it.ours().standbyAttempts > 0)).isEmpty();
     }
 
     @Test
     void aStandbyThatAnswers404DoesNotMakeAnIncidentMuchWorse() {
-        Results<Deployment> unrouted = Results.of(
+        Results<Deployment> broken = Results.of(
                 Results.seeds().limit(SeedCount.of(50)),
-                DeploymentGenerator::withUnroutedStandby,
+                DeploymentGenerator::withBrokenStandbys,
                 it -> DeploymentRun.compare(it, 0));
 
-        Results.printRow("standby answers 404: worst excess, points", unrouted.max(Comparison::excess));
-        assertThat(unrouted.describe(it -> it.excess() > 20)).isEmpty();
+        Results.printRow("standby answers 404: worst excess, points", broken.max(Comparison::excess));
+        assertThat(broken.describe(it -> it.excess() > 20)).isEmpty();
     }
 
     @Test
-    void callsLeaveAStandbySiteThatAnswers502WithinTenSeconds() {
+    void callsLeaveInstancesThatAnswer502ForTheStandbysWithinTenSeconds() {
         Results<Deployment> broken = Results.of(
                 Results.seeds().limit(SeedCount.of(100)),
-                DeploymentGenerator::withBrokenStandby,
+                DeploymentGenerator::withBrokenListedInstances,
                 it -> DeploymentRun.compare(it, 10));
 
         Results.printRow(
-                "first standby answers 502: most failed calls from 10 s on, %",
+                "listed instances answer 502: most failed calls from 10 s on, %",
                 broken.max(it -> it.ours().failedPercent()));
         assertThat(broken.describe(it -> it.ours().failedPercent() > 2)).isEmpty();
     }

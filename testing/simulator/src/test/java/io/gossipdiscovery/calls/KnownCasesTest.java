@@ -138,14 +138,14 @@ class KnownCasesTest {
     }
 
     @Test
-    void aCanaryGetsItsWeightUnderLoad() {
+    void aLightInstanceGetsItsWeightUnderLoad() {
         Tally ours = compare(
                         Service.of(2, 200).withWeights(List.of(5, 95)),
                         Traffic.of(1, 1000, Work.of(0.05), 5),
                         Fault.NONE)
                 .ours();
 
-        Results.printRow("share of a canary with the weight 5, %", 100.0 * ours.callsToFirst / ours.calls);
+        Results.printRow("share of an instance with the weight 5, %", 100.0 * ours.callsToFirst / ours.calls);
         assertThat(100.0 * ours.callsToFirst / ours.calls).isBetween(4.5, 5.5);
     }
 

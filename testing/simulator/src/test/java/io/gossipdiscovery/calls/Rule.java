@@ -12,7 +12,7 @@ enum Rule {
     API_VERSION,
     /** If no instance has the requested API version, any may be called. */
     API_VERSION_WITH_FALLBACK,
-    /** Requests for the second version prefer the first instance of a site, as with a canary. */
+    /** Requests for the second version prefer the first instance. */
     HINT,
     /** A request prefers the instance that has answered the previous request of its session. */
     STICKY_SESSION,

@@ -127,12 +127,12 @@ final class ScenarioGenerator {
     }
 
     private Scenario drawWeighted() {
-        boolean hasCanary = dice.chance(0.5);
+        boolean hasLightInstance = dice.chance(0.5);
         List<Integer> weights = new ArrayList<>();
         while (weights.size() < instances) {
-            weights.add(hasCanary ? 95 : dice.whole(1, 100));
+            weights.add(hasLightInstance ? 95 : dice.whole(1, 100));
         }
-        if (hasCanary) {
+        if (hasLightInstance) {
             weights.set(dice.whole(0, instances - 1), dice.whole(1, 20));
         }
         double rate = dice.logUniform(5, 5000);

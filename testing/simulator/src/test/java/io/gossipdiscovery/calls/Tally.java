@@ -27,7 +27,7 @@ final class Tally {
     long relaxedVersions;
 
     long attempts;
-    long crossSiteAttempts;
+    long standbyAttempts;
 
     /**
      * The attempts that went to an instance which had already refused a connection of the same
@@ -44,8 +44,8 @@ final class Tally {
         return 100.0 * failedCalls / calls;
     }
 
-    double crossSitePercent() {
-        return 100.0 * crossSiteAttempts / attempts;
+    double standbyPercent() {
+        return 100.0 * standbyAttempts / attempts;
     }
 
     /** Clearly worse means a quarter more failed calls, and also half a percentage point more. */

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -61,10 +60,7 @@ final class Chain {
 
     Replica start(String application, String version) {
         int next = applications.indexOf(application) + 1;
-        return start(application, version, next < applications.size() ? applications.get(next) : "");
-    }
-
-    Replica start(String application, String version, String callee) {
+        String callee = next < applications.size() ? applications.get(next) : "";
         Address address = Address.v4(0x0a000001 + replicas.size(), 7946);
         Instance instance = Instance.of(application, application + "-" + replicas.size(), address.host(), 80)
                 .withVersion(version);
@@ -133,11 +129,7 @@ final class Chain {
 
     /** Returns what the page shows about the calls. */
     Diagnosis look() {
-        return survey(any -> false).evaluate();
-    }
-
-    CallSurvey survey(Predicate<Member> isRequired) {
-        CallSurvey survey = new CallSurvey(members(), keeper.catalog(), isRequired, time());
+        CallSurvey survey = new CallSurvey(members(), keeper.catalog(), any -> false, time());
         ReadOnlyRequest.Calls request = new ReadOnlyRequest.Calls(survey.phase());
         List<Member> asked = survey.toAsk();
         replicas.stream()
@@ -146,6 +138,6 @@ final class Chain {
                         it.member,
                         request.decodeResponse(it.calls.answer(request.phase(), nanos()))
                                 .orElseThrow()));
-        return survey;
+        return survey.evaluate();
     }
 }

@@ -45,17 +45,6 @@ final class Replica {
     /** Whether it answers successfully although its own call has failed. */
     boolean hasFallback;
 
-    /** Whether its callers fail on its successful answers. */
-    boolean hasBrokenBody;
-
-    /** The HTTP method of its calls. */
-    String callMethod = "GET";
-
-    boolean failsPosts;
-
-    /** Without a free thread, a request is neither counted nor answered. */
-    int freeThreads = Integer.MAX_VALUE;
-
     /** The time for which its first request loads classes, while the others wait. */
     double loadingSeconds;
 
@@ -98,28 +87,19 @@ final class Replica {
     }
 
     void serve(IntConsumer reply) {
-        serve("GET", reply);
-    }
-
-    private void serve(String method, IntConsumer reply) {
-        if (freeThreads == 0) {
-            return;
-        }
-        freeThreads--;
         long start = chain.nanos();
         CallWindow window = calls.served().window();
         CallWindow.Period second = window.startTiming(start);
         IntConsumer done = status -> {
-            freeThreads++;
             window.stopTiming(second, chain.nanos() - start);
             window.addServed(status, chain.nanos());
             if (status >= 400) {
-                calls.served().remember(new Failure(method, "/{id}", status, exception), chain.nanos());
+                calls.served().remember(new Failure("GET", "/{id}", status, exception), chain.nanos());
             }
             reply.accept(status);
         };
         chain.in(work(), () -> {
-            int status = failsPosts && method.equals("POST") ? 500 : ownStatus();
+            int status = ownStatus();
             if (status != 200 || callee.isEmpty()) {
                 done.accept(status);
             } else {
@@ -152,12 +132,12 @@ final class Replica {
         IntConsumer done = status -> {
             failedCalls += status >= 500 ? 1 : 0;
             call.end(Outcome.ofHttpStatus(status), chain.nanos());
-            reply.accept(status == 200 && call.instance().hasBrokenBody ? 500 : status);
+            reply.accept(status);
         };
         if (hasWrongProxy) {
             chain.in(0.002, () -> done.accept(502));
         } else {
-            call.instance().serve(callMethod, done);
+            call.instance().serve(done);
         }
     }
 }

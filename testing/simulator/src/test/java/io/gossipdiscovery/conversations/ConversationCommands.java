@@ -214,8 +214,7 @@ final class ConversationCommands {
     private static MemberMetadata forgedMetadata(long version) {
         List<Instance> forged = List.of(Instance.of("forged", "forged-1", "10.6.6.6", 666));
         RecordEncoder encoder = new RecordEncoder(new TreeMap<>());
-        return new MemberMetadata(
-                version, WireVersions.CURRENT, encoder.encode(forged, List.of(), List.of(), List.of()));
+        return new MemberMetadata(version, WireVersions.CURRENT, encoder.encode(forged, List.of()));
     }
 
     /** {@code 150ms} or {@code 2s}. */

@@ -99,7 +99,7 @@ final class ExploredNode implements Outbox, MemberListener {
         swim = new Swim(id, config, WireVersions.CURRENT, RecordCodec.HINTS, random, this, decoder);
         swim.start(nodes.now(), encoder.first());
         swim.setSeeds(nodes.now(), List.of(address(0)));
-        swim.setRecords(nodes.now(), encoder.encode(instances, List.of(), List.of(), List.of()));
+        swim.setRecords(nodes.now(), encoder.encode(instances, List.of()));
     }
 
     void leave() {
@@ -112,7 +112,7 @@ final class ExploredNode implements Outbox, MemberListener {
 
     void setInstances(List<Instance> instances) {
         addInput(-2);
-        swim.setRecords(nodes.now(), encoder.encode(instances, List.of(), List.of(), List.of()));
+        swim.setRecords(nodes.now(), encoder.encode(instances, List.of()));
     }
 
     void checkNow(int other) {

@@ -14,10 +14,8 @@ import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.ExternalInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.SwimProtocol;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
@@ -96,9 +94,8 @@ class UnknownRecordsTest {
         }
         return new SwimProtocol(self, config, random, outbox, listener) {
             @Override
-            protected List<MetadataRecord> records(
-                    List<Instance> instances, List<ExternalInstance> external, List<SiteLink> links) {
-                List<MetadataRecord> records = new ArrayList<>(super.records(instances, external, links));
+            protected List<MetadataRecord> records(List<Instance> instances) {
+                List<MetadataRecord> records = new ArrayList<>(super.records(instances));
                 for (int i = 0; i < written.size(); i++) {
                     byte[] value = written.get(i).getBytes(StandardCharsets.UTF_8);
                     records.add(new MetadataRecord(new RecordKey(KIND, i), value, null));

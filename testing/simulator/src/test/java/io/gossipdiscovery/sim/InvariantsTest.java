@@ -3,7 +3,9 @@ package io.gossipdiscovery.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossipdiscovery.internal.config.Setting;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -94,8 +96,9 @@ class InvariantsTest {
 
     @Test
     void packetsAndLocalHealthHaveLimits() {
-        assertThatThrownBy(() -> world.invariants().checkPacket(node, TransportKind.UDP, 1423))
-                .hasMessageContaining("1423 bytes");
+        int tooLarge = node.config().get(Setting.PACKET_BYTES) + PacketCipher.ADDED_BYTES + 1;
+        assertThatThrownBy(() -> world.invariants().checkPacket(node, TransportKind.UDP, tooLarge))
+                .hasMessageContaining(tooLarge + " bytes");
         assertThatThrownBy(() -> world.invariants().checkLocalHealth(node, 8))
                 .hasMessageContaining("local health of 8");
     }

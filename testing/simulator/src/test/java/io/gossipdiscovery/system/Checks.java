@@ -1,18 +1,14 @@
 package io.gossipdiscovery.system;
 
-import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.catalog.UnconfirmedInstances;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
-import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.ProblemKind;
-import io.gossipdiscovery.model.ServiceName;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-import io.gossipdiscovery.sim.runtime.SimAddresses;
 import io.gossipdiscovery.system.Faults.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,10 +17,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the calls, and checks the rules of guarantees.md once a second. */
@@ -44,8 +38,6 @@ final class Checks {
     /** The time after which the checks of the ports have undone an overload. */
     private static final Duration OVERLOAD = Duration.ofSeconds(5);
 
-    private static final Duration STANDBY_REPORT = Duration.ofSeconds(90);
-
     /** The time after a fault from which nobody is told about it any more. */
     static final Duration ALL_CLEAR = Duration.ofMinutes(5);
 
@@ -54,21 +46,20 @@ final class Checks {
 
     private static final Set<ProblemKind> BLOCKED = Set.of(ProblemKind.UDP_BLOCKED, ProblemKind.TCP_BLOCKED);
 
-    private static final Scope[] DISCOVERY = {Scope.GOSSIP, Scope.AGENTS, Scope.LINKS};
+    private static final Scope[] DISCOVERY = {Scope.GOSSIP, Scope.AGENT, Scope.DNS};
 
     private final World world;
-    private final SimSite home;
+    private final Platform platform;
     private final Faults faults;
     private final ReportedSelections reportedSelections = new ReportedSelections();
     private final Map<SimCaller, Map<String, Observed>> observed = new HashMap<>();
 
     private final Map<SimCaller, Duration> suspectedItselfAt = new HashMap<>();
-    private boolean hasControl = true;
 
     /** When the views were last equal, or there was a known reason why they were not. */
     private Duration explainedAt = Duration.ZERO;
 
-    /** When a process was last killed, or an operator last took something away. */
+    /** When a process was last killed. */
     Duration disturbedAt = ALL_CLEAR.negated();
 
     /** What one caller has seen of one service. */
@@ -95,23 +86,15 @@ final class Checks {
         }
     }
 
-    Checks(World world, SimSite home, Faults faults) {
+    Checks(World world, Faults faults) {
         this.world = world;
-        this.home = home;
+        platform = world.platform;
         this.faults = faults;
-    }
-
-    /**
-     * Ends the comparison with the control, because an operator takes instances away on purpose.
-     */
-    void expectRemovals() {
-        hasControl = false;
-        disturbedAt = world.now();
     }
 
     void run() {
         List<SimCaller> responding = new ArrayList<>();
-        for (SimCaller caller : home.callers) {
+        for (SimCaller caller : platform.callers) {
             if (caller.process.isServing() && !caller.process.joinStatus().isJoining()) {
                 List<Problem> problems = caller.problems();
                 caller.services().forEach(it -> call(caller, it, problems));
@@ -124,8 +107,8 @@ final class Checks {
         }
         checkHalfNetwork();
         List<String> called =
-                home.callers.stream().flatMap(it -> it.services().stream()).toList();
-        for (NodeProcess process : home.processes) {
+                platform.callers.stream().flatMap(it -> it.services().stream()).toList();
+        for (NodeProcess process : platform.processes) {
             if (process.isRunning()) {
                 reportedSelections.check(world, process, called);
             }
@@ -136,14 +119,13 @@ final class Checks {
      * A node that calls nothing stays far below the number of connections that MariaDB tolerates.
      */
     void checkHarmlessChecks() {
-        List<NodeProcess> calling = home.callers.stream().map(it -> it.process).toList();
-        for (SimSite site : world.sites.values()) {
-            for (NodeProcess process : site.processes) {
-                if (!calling.contains(process)
-                        && process.acceptedChecks.values().stream().anyMatch(it -> it > HARMLESS_CHECKS)) {
-                    throw world.violation(
-                            "%s calls nothing, but has connected to %s".formatted(process, process.acceptedChecks));
-                }
+        List<NodeProcess> calling =
+                platform.callers.stream().map(it -> it.process).toList();
+        for (NodeProcess process : platform.processes) {
+            if (!calling.contains(process)
+                    && process.acceptedChecks.values().stream().anyMatch(it -> it > HARMLESS_CHECKS)) {
+                throw world.violation(
+                        "%s calls nothing, but has connected to %s".formatted(process, process.acceptedChecks));
             }
         }
     }
@@ -152,8 +134,7 @@ final class Checks {
     private void checkHalfNetwork() {
         if (!faults.blocksOnlyOneProtocol()
                 || world.cluster.converged()
-                || world.sites.values().stream()
-                        .flatMap(it -> it.alive().stream())
+                || platform.alive().stream()
                         .flatMap(it -> it.members().stream().limit(1))
                         .flatMap(it -> it.problems().stream())
                         .anyMatch(it -> BLOCKED.contains(it.kind()))) {
@@ -165,8 +146,8 @@ final class Checks {
 
     /** Checks that no node has an instance any more whose machine was switched off. */
     void checkForgotten(List<Program> ended) {
-        for (NodeProcess process : home.alive()) {
-            List<Program> listed = programsOf(process.catalog().all(SimSite.ORDERS));
+        for (NodeProcess process : platform.alive()) {
+            List<Program> listed = programsOf(process.catalog().all(Platform.ORDERS));
             if (!Collections.disjoint(listed, ended)) {
                 throw world.violation("%s still lists %s".formatted(process, listed));
             }
@@ -193,13 +174,9 @@ final class Checks {
         if (faults.isCalm(RECOVERY, Scope.values())) {
             seen.control = programsOf(selection.entries());
         }
-        if (faults.isActive(Scope.STANDBY)
-                || !seen.control.stream().allMatch(it -> world.serves(caller.process.host, it))) {
+        if (!seen.control.stream().allMatch(it -> world.serves(caller.process.host, it))) {
             seen.control = List.of(); // more than discovery is broken
         }
-        seen.control = seen.control.stream()
-                .filter(it -> !isHiddenFromNewLinkNodes(it))
-                .toList();
         checkExpiry(caller, selection, seen);
         checkRemovals(caller, selection, seen);
         checkLoad(caller, selection, seen);
@@ -211,18 +188,16 @@ final class Checks {
             seen.lifelessSeconds.remove(reached.get());
             return;
         }
-        if (hasControl
-                && !seen.control.isEmpty()
+        if (!seen.control.isEmpty()
                 && reached.filter(it -> isExempt(caller.process.host, it)).isEmpty()) {
             throw world.violation(
-                    "Rule 1: a call of %s to %s has failed, but the control %s works. Selection: %s, left out: %s %s"
+                    "Rule 1: a call of %s to %s has failed, but the control %s works. Selection: %s, left out: %s"
                             .formatted(
                                     caller.process,
                                     service,
                                     seen.control,
                                     selection,
-                                    selection.leftOut().values(),
-                                    selection.remoteLeftOut().values()));
+                                    selection.leftOut().values()));
         }
         if (hasPassed(FAILING, seen.succeededAt)
                 && reached.filter(it -> !it.isRunning()).isEmpty()
@@ -232,33 +207,6 @@ final class Checks {
             throw world.violation("Rule 2: all calls of %s to %s fail, but it reports %s"
                     .formatted(caller.process, service, problems));
         }
-    }
-
-    /**
-     * A stated exception from rule 1: all link nodes of another site have started during a fault
-     * that keeps them from gossiping with an instance, and have found other instances of their
-     * site, but not this one.
-     */
-    private boolean isHiddenFromNewLinkNodes(Program program) {
-        if (program.site.equals(home.name) || !faults.isActive(Scope.GOSSIP)) {
-            return false;
-        }
-        SimSite site = Objects.requireNonNull(world.names.get(program.site));
-        List<SimLinkNode> serving =
-                site.linkNodes.stream().filter(it -> it.process.isServing()).toList();
-        return serving.stream().allMatch(it -> hasNeverReached(it, program))
-                && serving.stream()
-                        .anyMatch(it -> !it.process.joinStatus().isJoining()
-                                && !it.process.catalog().services().isEmpty());
-    }
-
-    private boolean hasNeverReached(SimLinkNode node, Program program) {
-        Address address =
-                Address.of(program.host(), node.process.self().address().port());
-        int provider = SimAddresses.node(address, SimAddresses.MAX_NODES);
-        return faults.hasLasted(Scope.GOSSIP, world.since(node.startedAt))
-                && !world.cluster.network().isOpen(node.process.index, provider)
-                && !programsOf(node.process.catalog().all(program.service())).contains(program);
     }
 
     /** An exemption: an address is reused between two checks, so that none found it closed. */
@@ -297,9 +245,7 @@ final class Checks {
 
     /** An instance has the capacity to take over the calls of one sibling, but not more. */
     private void checkLoad(SimCaller caller, Selection selection, Observed seen) {
-        if (!hasControl
-                || selection.failover().isPresent()
-                || 2 * selection.entries().size() >= seen.control.size()) {
+        if (2 * selection.entries().size() >= seen.control.size()) {
             seen.sharedAt = world.now();
         } else if (hasPassed(OVERLOAD, seen.sharedAt)) {
             throw world.violation("Rule 1: %s overloads %s, but the control has %s. Left out: %s"
@@ -314,6 +260,9 @@ final class Checks {
     /** The opposite of rule 1: an instance that has really ended loses its calls. */
     private void checkRemovals(SimCaller caller, Selection selection, Observed seen) {
         Map<Program, Duration> unconfirmed = new HashMap<>();
+        // Silence alone never empties a list, so silent instances stay while their service has nothing better.
+        boolean hasNothingBetter =
+                selection.candidates().stream().allMatch(it -> it.instance().state() == InstanceState.UNREACHABLE);
         for (Candidate<CatalogEntry> candidate : selection.candidates()) {
             CatalogEntry entry = candidate.instance();
             Program program = world.program(entry.instance().host());
@@ -321,6 +270,7 @@ final class Checks {
                 unconfirmed.put(program, seen.unconfirmedSince.getOrDefault(program, world.now()));
             }
             if (program.endedAt != null
+                    && !(hasNothingBetter && program.port == Result.NO_REPLY)
                     && entry.instance().canBeProbed()
                     && isOverdue(caller, program, program.endedAt, unconfirmed.get(program), candidate)) {
                 throw world.violation("Opposite of rule 1: %s still has %s as %s, %s"
@@ -340,7 +290,7 @@ final class Checks {
             // The caller checks this instance itself, whatever else is broken.
             Duration checkedSince = Collections.max(List.of(unconfirmedSince, endedAt));
             Duration closedUntil = ended.reusedAt != null ? ended.reusedAt : world.now();
-            if (maySuspectItself(caller, ended)) {
+            if (maySuspectItself(caller)) {
                 suspectedItselfAt.put(caller, world.now());
             }
             // The failures until then do not count, so the last one of many needs a further check.
@@ -354,31 +304,19 @@ final class Checks {
     }
 
     /** One observer may not remove many instances at once, so it keeps them if many fail for it. */
-    private boolean maySuspectItself(SimCaller caller, Program ended) {
-        Catalog catalog = caller.process.catalog();
-        long failingAlike = caller.services().stream()
-                .flatMap(it -> Stream.of(catalog.all(it), catalog.remote(it)))
-                .flatMap(List::stream)
-                .map(it -> world.program(it.instance().host()))
-                .filter(it -> it.site.equals(ended.site) && !it.isRunning())
+    private boolean maySuspectItself(SimCaller caller) {
+        long failing = caller.services().stream()
+                .flatMap(it -> programsOf(caller.process.catalog().all(it)).stream())
+                .filter(it -> !it.isRunning())
                 .distinct()
                 .count();
-        boolean isBehindFirewall = !ended.site.equals(home.name) && !faults.isCalm(ALL_CLEAR, Scope.STANDBY);
-        return failingAlike > 1 || isBehindFirewall;
+        return failing > 1;
     }
 
     private void checkReports(SimCaller caller, List<Problem> problems) {
         if (faults.isCalm(ALL_CLEAR, Scope.values()) && hasPassed(ALL_CLEAR, disturbedAt) && !problems.isEmpty()) {
             throw world.violation(
                     "Rule 2: the system is healthy, but %s reports %s".formatted(caller.process, problems));
-        }
-        if (faults.hasLasted(Scope.STANDBY, STANDBY_REPORT)
-                && faults.isCalm(ALL_CLEAR, Scope.GOSSIP)
-                && hasPassed(STANDBY_REPORT, faults.lastChange(Scope.LINKS))
-                && !caller.process.catalog().sites().isEmpty()
-                && problems.stream().noneMatch(it -> it.kind() == ProblemKind.SITE_IMPAIRED)) {
-            throw world.violation(
-                    "Rule 2: a failover would not work, but %s reports %s".formatted(caller.process, problems));
         }
     }
 
@@ -393,7 +331,7 @@ final class Checks {
         if (!world.cluster.converged()) {
             throw world.violation("Rule 1: the network has healed, but the nodes have not found each other");
         }
-        for (SimCaller caller : home.callers) {
+        for (SimCaller caller : platform.callers) {
             if (caller.process.isServing()) {
                 caller.services().forEach(it -> checkCandidates(caller, it));
             }
@@ -405,7 +343,7 @@ final class Checks {
      * own network for that, in which case only the expiry removes them.
      */
     boolean hasSeveralSilentCandidates() {
-        return home.callers.stream()
+        return platform.callers.stream()
                 .anyMatch(caller -> caller.services().stream()
                                 .flatMap(it -> caller.select(it).candidates().stream())
                                 .map(it ->
@@ -417,15 +355,7 @@ final class Checks {
     }
 
     private void checkCandidates(SimCaller caller, String name) {
-        ServiceName parsed = ServiceName.parse(name);
-        Set<Program> expected = new HashSet<>(parsed.site().isEmpty() ? home.running(name) : List.of());
-        for (String linked : home.linked) {
-            SimSite site = Objects.requireNonNull(world.names.get(linked));
-            if (site.exports.contains(parsed.service())
-                    && parsed.site().map(linked::equals).orElse(name.equals(SimSite.ORDERS))) {
-                expected.addAll(site.running(parsed.service()));
-            }
-        }
+        Set<Program> expected = new HashSet<>(platform.running(name));
         List<CatalogEntry> candidates = caller.select(name).candidates().stream()
                 .map(Candidate::instance)
                 .filter(it -> !isExempt(caller.process.host, it))

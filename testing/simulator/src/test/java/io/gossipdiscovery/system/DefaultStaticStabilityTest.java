@@ -3,7 +3,6 @@ package io.gossipdiscovery.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Checks static stability for an application that calls ten instances through Spring's own load balancer. */
 @Tag("slow")
@@ -22,9 +20,6 @@ class DefaultStaticStabilityTest {
 
     /** The time in which a killed instance leaves the list of a service that is called. */
     private static final Duration REMOVAL = Duration.ofSeconds(5);
-
-    @TempDir
-    static Path keys;
 
     @RandomSeeds(20)
     void callsStayEvenWhileNineOfTenInstancesLoseGossipAndAKilledOneIsRemoved(long seed) {
@@ -58,7 +53,7 @@ class DefaultStaticStabilityTest {
 
     private static void checkKill(Run run) {
         NodeProcess killed = run.world.pick(run.nineInstances());
-        run.site.kill(killed, false);
+        run.world.platform.kill(killed, false);
         run.caller.call();
         run.world.cluster.runFor(REMOVAL);
 
@@ -90,19 +85,17 @@ class DefaultStaticStabilityTest {
     /** A cluster of ten instances and their caller. */
     private static final class Run {
         final World world;
-        final SimSite site;
         final List<NodeProcess> instances;
         final NodeProcess process;
         final RoundRobinCaller caller;
 
         Run(long seed) {
-            world = new World(seed, keys);
-            site = new SimSite(world, "eu", "eu");
-            instances = Stream.generate(() -> site.startProvider(SimSite.ORDERS))
+            world = new World(seed);
+            instances = Stream.generate(() -> world.platform.startProvider(Platform.ORDERS))
                     .limit(INSTANCES)
                     .toList();
-            process = site.startProvider("shop");
-            caller = new RoundRobinCaller(process, SimSite.ORDERS);
+            process = world.platform.startProvider("shop");
+            caller = new RoundRobinCaller(process, Platform.ORDERS);
             process.callers().add(caller);
             world.cluster.runFor(Duration.ofSeconds(45));
         }

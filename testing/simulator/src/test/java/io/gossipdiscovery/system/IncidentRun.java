@@ -5,7 +5,6 @@ import io.gossipdiscovery.internal.calls.diagnosis.Diagnosis;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.system.Incident.Kind;
 import io.gossipdiscovery.system.Pod.Attempt;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -50,7 +49,7 @@ final class IncidentRun {
     /** Creates a run that adds to the score of each version of the diagnosis. */
     IncidentRun(long seed, Map<Sabotage, Score> scores) {
         this.scores = scores;
-        world = new World(seed, Path.of(""));
+        world = new World(seed);
         shop = new Shop(world);
         statements = new Statements(shop);
         List<Application> essential = shop.applications.stream()
@@ -204,7 +203,7 @@ final class IncidentRun {
         Application restarted = world.pick(shop.applications);
         boolean canRestart = restarted != page.pod.application
                 && (restarted != broken || !isOnePod && kind.compareTo(Kind.UNHEALTHY) < 0);
-        if (canRestart && kind != Kind.GOSSIP_BLOCKED && shop.site.hasRoom(6) && world.random.nextInt(4) == 0) {
+        if (canRestart && kind != Kind.GOSSIP_BLOCKED && world.platform.hasRoom(6) && world.random.nextInt(4) == 0) {
             world.in(world.between(Duration.ofSeconds(10), Duration.ofSeconds(30)), () -> shop.rollOut(restarted));
         }
         return fault;

@@ -1,48 +1,37 @@
 package io.gossipdiscovery.system;
 
-import io.gossipdiscovery.catalog.ExternalInstances;
 import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.internal.calls.NamedBalancer;
 import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
-import io.gossipdiscovery.internal.catalog.LocalExternalInstances;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
-import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.node.CatalogDriver;
 import io.gossipdiscovery.internal.node.JoinTracker;
 import io.gossipdiscovery.internal.report.history.History;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
-import io.gossipdiscovery.model.ExternalInstance;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
-import io.gossipdiscovery.model.ProblemKind;
-import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.sim.SimNode;
-import io.gossipdiscovery.sites.internal.link.ClusterNode;
-import io.gossipdiscovery.sites.internal.link.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process with a node. It connects the protocol, the catalog and the external instances as a
+ * One process with a node. It connects the protocol and the catalog as a
  * real node does, and its timers stand still while it is paused.
  */
-final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, CatalogDriver.Host {
+final class NodeProcess implements CatalogDriver.Host {
     private static final long SLOW_TICK_MILLIS = 1000;
 
     final World world;
@@ -54,17 +43,12 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
 
     private final SimNode node;
     private final CatalogDriver driver = new CatalogDriver(this);
-    private final LocalExternalInstances registered = new LocalExternalInstances(RecordCodec::size);
-    private final Map<String, SiteLink> links = new TreeMap<>();
-    private final Map<ProblemKind, Optional<String>> problems = new HashMap<>();
-    private final List<Runnable> watchers = new ArrayList<>();
     private final List<Runnable> missed = new ArrayList<>();
     private final int[] firstSeeds;
 
     private final JoinTracker join = new JoinTracker(driver::members, this::seeds, false);
     private boolean isRunScheduled;
     private Subscription nextAdvance = () -> {};
-    private boolean isAnnouncing;
     private @Nullable History history;
 
     NodeProcess(World world, int index, List<Instance> instances, int[] firstSeeds) {
@@ -78,7 +62,6 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
         node.listen(driver);
         node.listen(new RunAfterChanges());
         driver.run(nanoTime());
-        every(SLOW_TICK_MILLIS, () -> announceIf(registered.expire(nanoTime())));
         every(SLOW_TICK_MILLIS, this::run); // a real node wakes up for each probe
     }
 
@@ -95,19 +78,10 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
         return isRunning() && !node.isLeaving();
     }
 
-    /** Returns how a connection to one of the ports of this process ends. */
-    Result port() {
-        return isAlive() ? Result.ACCEPTED : node.refusesConnections() ? Result.REFUSED : Result.NO_REPLY;
-    }
-
     void resume() {
         world.cluster.resume(index);
         missed.forEach(task -> schedule(0, task));
         missed.clear();
-    }
-
-    void watch(Runnable watcher) {
-        watchers.add(watcher);
     }
 
     /** Makes the process keep a history. Call it right after the start. */
@@ -129,8 +103,7 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
      * Makes a check of discovery, which counts for the question whether it has seen a port closed.
      */
     void probe(String to, Duration timeout, Consumer<Result> listener) {
-        if (world.program(to).port == Result.REFUSED
-                && world.firewall.pass(Firewall.Traffic.CALL, host, to) == Result.ACCEPTED) {
+        if (world.program(to).port == Result.REFUSED && world.firewall.pass(host, to) == Result.ACCEPTED) {
             world.program(to).seenClosedBy.add(host);
         }
         connect(to, timeout, listener);
@@ -214,37 +187,20 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
 
     @Override
     public void published(CatalogSnapshot before, CatalogSnapshot after) {
-        if (before != after) {
-            if (history != null) {
-                history.catalogChanged(before, after);
-            }
-            announceIf(registered.dropOutdated(after, self()));
-            watchers.forEach(Runnable::run);
+        if (before != after && history != null) {
+            history.catalogChanged(before, after);
         }
     }
 
-    private void announceIf(boolean isChanged) {
-        if (isChanged && !isAnnouncing) {
-            isAnnouncing = true;
-            schedule(0, () -> {
-                isAnnouncing = false;
-                world.cluster.setExternal(index, List.copyOf(registered.records()), List.copyOf(links.values()));
-            });
-        }
-    }
-
-    @Override
-    public long nanoTime() {
+    long nanoTime() {
         return world.now().toNanos();
     }
 
-    @Override
-    public Instant now() {
+    Instant now() {
         return Instant.ofEpochMilli(world.now().toMillis());
     }
 
-    @Override
-    public Subscription schedule(long millis, Runnable task) {
+    Subscription schedule(long millis, Runnable task) {
         boolean[] isCancelled = {false};
         Runnable unlessCancelled = () -> {
             if (!isCancelled[0]) {
@@ -261,88 +217,29 @@ final class NodeProcess implements ClusterNode, ExternalInstances, Scheduler, Ca
         return () -> isCancelled[0] = true;
     }
 
-    @Override
-    public NodeId self() {
+    NodeId self() {
         return node.id();
     }
 
-    @Override
-    public List<Member> members() {
+    List<Member> members() {
         return driver.members();
     }
 
-    @Override
-    public CatalogSnapshot catalog() {
+    CatalogSnapshot catalog() {
         return driver.catalog();
     }
 
-    @Override
-    public ExternalInstances externalInstances() {
-        return this;
-    }
-
-    @Override
-    public boolean isWorking() {
-        return isServing();
-    }
-
-    @Override
-    public JoinStatus joinStatus() {
+    JoinStatus joinStatus() {
         if (!isRunScheduled) {
             join.update(node.expectsMembers(), node.hasViewOfPeer());
         }
         return join.status();
     }
 
-    @Override
-    public boolean isIsolated() {
-        return node.isIsolated();
-    }
-
     private List<SeedLookup> seeds() {
         return IntStream.of(firstSeeds)
                 .mapToObj(seed -> world.cluster.node(seed).address())
                 .map(it -> new SeedLookup(it.toString(), List.of(it), "", false))
-                .toList();
-    }
-
-    @Override
-    public void register(Instance instance, ExternalState state) {
-        announceIf(registered.register(instance, state, driver.catalog(), self()));
-    }
-
-    @Override
-    public void release(Instance.Key key) {
-        announceIf(registered.release(key));
-    }
-
-    @Override
-    public void deregister(Instance.Key key) {
-        announceIf(registered.deregister(key, driver.catalog(), self(), nanoTime()));
-    }
-
-    @Override
-    public Optional<Instance> get(Instance.Key key) {
-        return registered.get(key, driver.catalog(), self());
-    }
-
-    @Override
-    public void announce(SiteLink link) {
-        announceIf(!link.equals(links.put(link.site(), link)));
-    }
-
-    @Override
-    public void announce(ProblemKind kind, Optional<String> detail) {
-        if (!detail.equals(problems.put(kind, detail))) {
-            world.cluster.setProblem(index, kind, detail);
-        }
-    }
-
-    @Override
-    public List<Instance> all() {
-        return registered.records().stream()
-                .filter(it -> !it.isDeregistered())
-                .map(ExternalInstance::instance)
                 .toList();
     }
 

@@ -111,8 +111,8 @@ final class Pod {
         this.shop = shop;
         this.application = application;
         world = shop.world;
-        process = shop.site.startProvider(application.name, InstanceStatus.STARTING);
-        program = Objects.requireNonNull(shop.site.providers.get(process));
+        process = world.platform.startProvider(application.name, it -> it.withStatus(InstanceStatus.STARTING));
+        program = Objects.requireNonNull(world.platform.providers.get(process));
         history = process.keepHistory();
         calls = new LocalCalls(process.callers());
         startedAt = world.now();

@@ -2,7 +2,6 @@ package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.InstanceStatus;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 final class Program {
     static final int PORT = 8080;
 
-    final String site;
     final Instance instance;
 
     /** How a connection to its port ends if no firewall is in the way. */
@@ -32,9 +30,13 @@ final class Program {
     /** The hosts whose checks have found its port closed. */
     final Set<String> seenClosedBy = new HashSet<>();
 
-    Program(String site, String service, String host, InstanceStatus status) {
-        this.site = site;
-        this.instance = Instance.of(service, service + "-" + host, host, PORT).withStatus(status);
+    Program(Instance instance) {
+        this.instance = instance;
+    }
+
+    /** Returns the instance of a service on a host. */
+    static Instance instanceOf(String service, String host) {
+        return Instance.of(service, service + "-" + host, host, PORT);
     }
 
     String host() {

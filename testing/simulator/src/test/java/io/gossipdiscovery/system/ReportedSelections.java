@@ -32,7 +32,6 @@ final class ReportedSelections {
         }
         Set<String> names = new TreeSet<>(wanted);
         names.addAll(own.services());
-        own.sites().forEach(site -> names.addAll(site.services()));
         Catalog whole = ask(node, Optional.empty());
         for (String name : names) {
             for (Catalog reported : List.of(whole, ask(node, Optional.of(name)))) {
@@ -58,15 +57,10 @@ final class ReportedSelections {
         Selection selection = catalog.select(name);
         return List.of(
                 catalog.services(),
-                catalog.sites(),
-                catalog.home(),
                 catalog.all(name),
-                catalog.remote(name),
                 selection.entries(),
                 selection.candidates(),
                 selection.leftOut(),
-                selection.remoteLeftOut(),
-                selection.failover(),
                 selection.isLastResort());
     }
 }

@@ -17,7 +17,7 @@ final class RoundRobinCaller implements Caller {
 
     private final NodeProcess process;
     private final String service;
-    private final Router router = Router.create().withoutFailover();
+    private final Router router = Router.create().forListing();
     private final Map<Target, Long> succeededNanos = new HashMap<>();
     private @Nullable Long calledNanos;
     private int position;

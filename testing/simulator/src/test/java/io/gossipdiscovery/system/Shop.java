@@ -1,7 +1,6 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
-import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.system.Application.Dependency;
 import io.gossipdiscovery.system.Application.Endpoint;
 import io.gossipdiscovery.system.Incident.Kind;
@@ -32,7 +31,6 @@ final class Shop {
             List.of("web", "mobile", "gateway", "orders", "catalog", "billing", "tax");
 
     final World world;
-    final SimSite site;
     final List<Application> applications = new ArrayList<>();
     final Map<String, Pod> pods = new LinkedHashMap<>();
     final List<Incident> incidents = new ArrayList<>();
@@ -47,13 +45,11 @@ final class Shop {
     Shop(World world) {
         this.world = world;
         world.hasStartTimes = true;
-        site = new SimSite(world, "eu", "eu");
-        world.names.put(site.name, site);
         hasFallback = world.random.nextBoolean();
         usesDatabaseFirst = world.random.nextBoolean();
 
         // The fallback is a virtual address, which accepts the checks of a load balancer.
-        world.programs.put(Pod.FALLBACK.host(), new Program(site.name, "any", Pod.FALLBACK.host(), InstanceStatus.UP));
+        world.programs.put(Pod.FALLBACK.host(), new Program(Program.instanceOf("any", Pod.FALLBACK.host())));
         NAMES.subList(0, world.random.nextInt(3, NAMES.size() + 1)).forEach(this::add);
         List<Endpoint> endpoints = connect();
         if (world.random.nextInt(3) == 0) {
@@ -184,7 +180,7 @@ final class Shop {
         for (Pod old : application.ready()) {
             world.in(time, () -> new Pod(this, application));
             time = time.plus(surge);
-            world.in(time, () -> site.stop(old.process));
+            world.in(time, () -> world.platform.stop(old.process));
         }
         return time;
     }
@@ -197,8 +193,8 @@ final class Shop {
         List<Pod> hit = some.isEmpty() ? broken.ready() : some;
         for (Pod it : hit) {
             switch (kind) {
-                case KILLED, MACHINES_LOST -> site.kill(it.process, kind == Kind.MACHINES_LOST);
-                case STOPPED -> site.stop(it.process);
+                case KILLED, MACHINES_LOST -> world.platform.kill(it.process, kind == Kind.MACHINES_LOST);
+                case STOPPED -> world.platform.stop(it.process);
                 case UNHEALTHY -> it.setUnhealthy(true);
                 default -> {}
             }
@@ -213,9 +209,7 @@ final class Shop {
         }
         if (kind == Kind.BLOCKED_CALLER) {
             repairs.add(world.firewall.add(
-                    Firewall.Traffic.CALL,
-                    (from, to) -> incident.breaks(Objects.requireNonNull(pods.get(from))),
-                    Result.REFUSED));
+                    (from, to) -> incident.breaks(Objects.requireNonNull(pods.get(from))), Result.REFUSED));
         } else if (kind == Kind.GOSSIP_BLOCKED) {
             world.cluster
                     .network()

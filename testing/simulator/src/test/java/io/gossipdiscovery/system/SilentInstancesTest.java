@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * All instances of a service become silent for a caller with Spring's own load balancer. The control is Eureka, whose
@@ -28,9 +26,6 @@ class SilentInstancesTest {
     /** The time in which the nodes find each other again, and stop treating an instance as flapping. */
     private static final Duration RECOVERY = Duration.ofMinutes(3);
 
-    @TempDir
-    static Path keys;
-
     @RandomSeeds(200)
     void aServiceStaysListedThroughEachSilenceThatALeaseOutlasts(long seed) {
         Run run = new Run(seed);
@@ -46,7 +41,7 @@ class SilentInstancesTest {
         }
         run.checkListedFor(RECOVERY);
 
-        assertThat(run.process.catalog().select(SimSite.ORDERS).entries())
+        assertThat(run.process.catalog().select(Platform.ORDERS).entries())
                 .hasSameSizeAs(run.instances)
                 .allMatch(it -> it.state() == InstanceState.UP);
     }
@@ -58,7 +53,7 @@ class SilentInstancesTest {
         run.instances.forEach(run::pause);
         run.checkListedFor(run.world.between(Duration.ofSeconds(10), LEASE));
 
-        run.instances.forEach(it -> run.site.kill(it, false));
+        run.instances.forEach(it -> run.world.platform.kill(it, false));
         run.world.cluster.runFor(REMOVAL);
 
         assertThat(run.caller.list()).isEmpty();
@@ -67,24 +62,22 @@ class SilentInstancesTest {
     /** A cluster with a caller, one or two instances of the called service, and some other members. */
     private static final class Run {
         final World world;
-        final SimSite site;
         final List<NodeProcess> instances;
         final NodeProcess process;
         final RoundRobinCaller caller;
 
         Run(long seed) {
-            world = new World(seed, keys);
-            site = new SimSite(world, "eu", "eu");
-            instances = start(world.random.nextInt(1, 3), SimSite.ORDERS);
-            start(world.pick(List.of(0, 1, 2, 10)), SimSite.LEDGER);
-            process = site.startProvider("shop");
-            caller = new RoundRobinCaller(process, SimSite.ORDERS);
+            world = new World(seed);
+            instances = start(world.random.nextInt(1, 3), Platform.ORDERS);
+            start(world.pick(List.of(0, 1, 2, 10)), "ledger");
+            process = world.platform.startProvider("shop");
+            caller = new RoundRobinCaller(process, Platform.ORDERS);
             process.callers().add(caller);
             world.cluster.runFor(Duration.ofSeconds(45));
         }
 
         private List<NodeProcess> start(int count, String service) {
-            return Stream.generate(() -> site.startProvider(service))
+            return Stream.generate(() -> world.platform.startProvider(service))
                     .limit(count)
                     .toList();
         }
@@ -101,7 +94,7 @@ class SilentInstancesTest {
 
         /** The port of a paused process accepts connections until its accept queue is full. */
         Runnable pause(NodeProcess paused) {
-            Program program = Objects.requireNonNull(site.providers.get(paused));
+            Program program = Objects.requireNonNull(world.platform.providers.get(paused));
             world.tell(program + " pauses");
             world.cluster.pause(paused.index);
             program.port = Result.STALLED;
@@ -120,10 +113,8 @@ class SilentInstancesTest {
         private Runnable cutOff(NodeProcess lost) {
             world.tell(lost + " loses its network");
             world.cluster.network().isolate(lost.index);
-            Runnable open = world.firewall.add(
-                    Firewall.Traffic.CALL,
-                    (from, to) -> from.equals(lost.host) || to.equals(lost.host),
-                    Result.NO_REPLY);
+            Runnable open =
+                    world.firewall.add((from, to) -> from.equals(lost.host) || to.equals(lost.host), Result.NO_REPLY);
             return () -> {
                 world.tell(lost + " has its network again");
                 open.run();
@@ -136,7 +127,7 @@ class SilentInstancesTest {
                 world.cluster.runFor(STEP);
                 if (caller.list().isEmpty()) {
                     throw world.violation(
-                            "The list is empty: " + process.catalog().all(SimSite.ORDERS));
+                            "The list is empty: " + process.catalog().all(Platform.ORDERS));
                 }
             }
         }

@@ -1,14 +1,11 @@
 package io.gossipdiscovery.system;
 
-import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.SimFailure;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +14,8 @@ import java.util.SplittableRandom;
 
 /** What all parts of one simulated system share. */
 final class World {
-    /** The gossip clusters. The last one takes the place of the second if that site is rebuilt. */
-    static final List<String> CLUSTERS = List.of("eu", "us", "ap", "us-new");
-
-    /** The number of machines of each cluster. A new process always gets a new one. */
-    static final int MACHINES = 32;
+    /** The number of machines for nodes. A new process always gets a new one. */
+    static final int MACHINES = 64;
 
     /** The time for a connection within the firewalls. */
     static final Duration ROUND_TRIP = Duration.ofMillis(2);
@@ -33,16 +27,10 @@ final class World {
     final SplittableRandom random;
     final SimCluster cluster;
     final Firewall firewall = new Firewall();
-    final Path keys;
+    final Platform platform;
 
     /** All programs that have ever run, by their hosts. */
     final Map<String, Program> programs = new LinkedHashMap<>();
-
-    /** The sites by the names of their clusters. */
-    final Map<String, SimSite> sites = new LinkedHashMap<>();
-
-    /** The site to whose link nodes DNS leads, for each site name. */
-    final Map<String, SimSite> names = new HashMap<>();
 
     /** The number of faults that keep DNS from answering. */
     int dnsFaults;
@@ -52,27 +40,16 @@ final class World {
 
     private final Deque<String> story = new ArrayDeque<>();
 
-    /**
-     * Creates a world in which nothing runs yet.
-     *
-     * @param keys a folder for the key files of the links
-     */
-    World(long seed, Path keys) {
+    /** Creates a world in which nothing runs yet. */
+    World(long seed) {
         this.seed = seed;
-        this.keys = keys;
         random = new SplittableRandom(seed);
-        List<NodeConfig> configs =
-                CLUSTERS.stream().map(it -> NodeConfig.lan().cluster(it)).toList();
-        cluster = SimCluster.of(CLUSTERS.size() * MACHINES)
+        platform = new Platform(this);
+        cluster = SimCluster.of(MACHINES)
                 .seed(seed)
                 .scenario("whole system")
-                .config(node -> configs.get(node / MACHINES))
-                .seeds(node -> siteOf(node).seeds())
+                .seeds(node -> platform.seeds())
                 .build();
-    }
-
-    private SimSite siteOf(int node) {
-        return Objects.requireNonNull(sites.get(CLUSTERS.get(node / MACHINES)));
     }
 
     Duration now() {
@@ -109,7 +86,7 @@ final class World {
 
     /** Returns how a connection from a host to the port of an instance ends. */
     Result connect(String from, String to) {
-        Result passed = firewall.pass(Firewall.Traffic.CALL, from, to);
+        Result passed = firewall.pass(from, to);
         return passed == Result.ACCEPTED ? program(to).port : passed;
     }
 

@@ -52,7 +52,7 @@ final class BridgeSecuritySetup {
         }
         tokens = config.tokenFile().map(Tokens::new).orElse(null);
         tls = config.certificate()
-                .map(it -> new TlsFiles("--tls-", it, config.privateKey().orElseThrow(), Optional.empty()))
+                .map(it -> new TlsFiles(it, config.privateKey().orElseThrow()))
                 .orElse(null);
         closedPorts = tokens == null ? AccessCheck.THIS_MACHINE : AccessCheck.of(tokens);
     }

@@ -20,7 +20,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Tag;
@@ -126,8 +125,7 @@ class BridgeSecurityTest {
                 ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             BridgeConfig config = BridgeConfig.create().withPort(Api.CONSUL, "" + other.getLocalPort());
 
-            assertThatThrownBy(() -> Bridge.start(node, config, Map::of))
-                    .hasMessageContaining("Set --consul to a free port");
+            assertThatThrownBy(() -> Bridge.start(node, config)).hasMessageContaining("Set --consul to a free port");
         }
     }
 
@@ -145,7 +143,7 @@ class BridgeSecurityTest {
         HttpClient client = HttpClient.newBuilder().sslContext(tls).build();
 
         try (RunningNode node = node();
-                Bridge bridge = Bridge.start(node, config, Map::of)) {
+                Bridge bridge = Bridge.start(node, config)) {
             String url =
                     "://127.0.0.1:" + bridge.addresses().get(Api.PROMETHEUS).getPort() + "/prometheus";
 

@@ -18,8 +18,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * An agent in a JVM of its own, with all kinds of ports. It exports orders to the site eu, and
- * imports the service of each {@link ExportingSite}.
+ * An agent in a JVM of its own, with all kinds of ports.
  */
 final class AgentProcess implements AutoCloseable {
 
@@ -32,8 +31,7 @@ final class AgentProcess implements AutoCloseable {
         GOSSIP("Node"),
         CONSUL("consul at"),
         DNS("dns at"),
-        PROMETHEUS("prometheus at"),
-        LINK("other sites at");
+        PROMETHEUS("prometheus at");
 
         private final Pattern inLog;
 
@@ -43,23 +41,18 @@ final class AgentProcess implements AutoCloseable {
     }
 
     final ChildProcess process;
-    final Path linkKey;
     private final Map<Port, InetSocketAddress> addresses = new EnumMap<>(Port.class);
 
-    AgentProcess(Path folder, String heap, Address seed, ExportingSite... sites) throws IOException {
-        linkKey = Files.writeString(folder.resolve("link-key"), "E".repeat(43) + "=");
+    AgentProcess(Path folder, String heap, Address seed) throws IOException {
         Files.writeString(folder.resolve("key"), CLUSTER_KEY);
         Files.write(folder.resolve("tokens"), List.of(GOOD_TOKEN, BAD_TOKEN));
         String arguments = """
             agent --bind-port 0 --seed %s --key-file key --token-file tokens
-            --consul 0 --dns 0 --prometheus 0 --site us --site-listen 0 --link eu --link-key-file link-key --export orders
+            --consul 0 --dns 0 --prometheus 0
             """.formatted(seed);
         List<String> command = new ArrayList<>(List.of(
                 heap, "-jar", Path.of("target/gossip.jar").toAbsolutePath().toString()));
         command.addAll(List.of(arguments.split("\\s+")));
-        for (ExportingSite site : sites) {
-            command.addAll(site.agentOptions());
-        }
         process = ChildProcess.start(ChildProcess.jvm(command).directory(folder.toFile()), folder.resolve("log"));
         await().atMost(Witness.LIMIT).untilAsserted(() -> assertThat(log()).contains("prometheus at"));
         for (Port port : Port.values()) {

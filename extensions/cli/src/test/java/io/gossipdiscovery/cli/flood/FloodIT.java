@@ -9,9 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.cli.flood.AgentProcess.Port;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.sites.internal.link.InstanceBatches;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -27,6 +25,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.FutureTask;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,7 +34,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * While a site fills its share of the agent and a client floods a port, a {@link Witness} uses all
+ * While a client floods a port, a {@link Witness} uses all
  * ports, and the agent has the heap that the guide recommends. {@code -Dflood.connections=20000}
  * makes the floods larger.
  */
@@ -71,6 +70,8 @@ class FloodIT {
     @TempDir
     private Path folder;
 
+    private final List<RunningNode> stockNodes = new ArrayList<>();
+
     private AgentProcess agent;
 
     /** Opens many connections to a port, sends some bytes on each, and reads nothing. */
@@ -81,25 +82,20 @@ class FloodIT {
         System.out.println(agent.log());
         agent.close();
         member.close();
+        stockNodes.forEach(RunningNode::close);
     }
 
     @Test
     @Tag("release")
     void noTenantCanTakeMoreThanItsShare() throws Exception {
-        try (ExportingSite greedy = new ExportingSite(folder, "ap", "parts");
-                ExportingSite modest = new ExportingSite(folder, "sa", "ledger")) {
-            agent = new AgentProcess(folder, HEAP, member.self().address(), greedy, modest);
-            register(member, "stock", "10.1.", STOCK, METADATA);
-            register(greedy.node, "parts", "10.2.", InstanceBatches.MAX_INSTANCES, Map.of());
-            awaitListed("stock", STOCK);
-            awaitListed("parts--ap", InstanceBatches.MAX_INSTANCES);
+        agent = new AgentProcess(folder, HEAP, member.self().address());
+        registerStock(STOCK, 80, METADATA);
+        awaitListed("stock", STOCK);
 
-            try (Witness witness = new Witness(agent, member, modest)) {
-                witness.useAllPorts();
-                for (Flood flood : floods()) {
-                    run(flood, witness);
-                }
-            }
+        Witness witness = new Witness(agent, member);
+        witness.useAllPorts();
+        for (Flood flood : floods()) {
+            run(flood, witness);
         }
     }
 
@@ -112,19 +108,22 @@ class FloodIT {
             escaped.put("entry" + i, "\"".repeat(1000));
         }
 
-        register(member, "stock", "10.1.", 190, escaped);
+        registerStock(190, 6, escaped);
 
         assertThatIOException().isThrownBy(() -> awaitListed("stock", 190));
         assertThat(agent.process.awaitEnd()).isEqualTo(3);
     }
 
-    private static void register(
-            RunningNode node, String service, String network, int count, Map<String, String> metadata) {
-        for (int i = 0; i < count; i++) {
-            String host = network + i / 250 + "." + i % 250;
-            Instance instance =
-                    Instance.of(service, service + "-" + i, host, 8080).withMetadata(metadata);
-            node.externalInstances().register(instance, ExternalState.ELSEWHERE);
+    /** Spreads the instances over several nodes, because the metadata of one node is limited to 64 kB. */
+    private void registerStock(int count, int perNode, Map<String, String> metadata) {
+        NodeConfig config =
+                member.diagnostics().config().seeds(member.self().address().toString());
+        for (int first = 0; first < count; first += perNode) {
+            List<Instance> instances = IntStream.range(first, Math.min(first + perNode, count))
+                    .mapToObj(i -> Instance.of("stock", "stock-" + i, "127.1." + i / 250 + "." + i % 250, 8080)
+                            .withMetadata(metadata))
+                    .toList();
+            stockNodes.add(RunningNode.startWith(config, any -> instances));
         }
     }
 

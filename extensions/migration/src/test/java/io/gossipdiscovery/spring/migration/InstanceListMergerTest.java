@@ -284,14 +284,14 @@ class InstanceListMergerTest {
     }
 
     private List<String> priorities(ServiceInstance... theirs) {
-        InstanceMatcher index = new InstanceMatcher("stock", Router.create().select(catalog(), "stock"));
+        InstanceMatcher index = new InstanceMatcher(Router.create().select(catalog(), "stock"));
         return merge.candidates("STOCK", index, List.of(theirs), nowNanos).stream()
                 .map(it -> it.instance().getHost() + " " + it.priority())
                 .toList();
     }
 
     private List<String> hosts(ServiceInstance... theirs) {
-        InstanceMatcher index = new InstanceMatcher("stock", Router.create().select(catalog(), "stock"));
+        InstanceMatcher index = new InstanceMatcher(Router.create().select(catalog(), "stock"));
         return merge.of("STOCK", index, theirs == null ? null : List.of(theirs), nowNanos).stream()
                 .map(ServiceInstance::getHost)
                 .toList();

@@ -5,16 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.monitoring.NodeMonitoredInstances;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -66,32 +63,15 @@ class AdminDiscoveryClientTest {
     }
 
     @Test
-    void anExternalInstanceWithAnActuatorStaysWhileItIsSick() {
-        Instance old = Instance.of("old", "old-1", "127.0.0.1", 8081)
-                .withMetadata(Map.of("management.port", "8081"))
-                .withStatus(InstanceStatus.DOWN);
+    void aProgramOfAnAgentIsShownOnlyIfItHasAManagementPort() {
+        Instance db = Instance.of("db", "db-1", "127.0.0.1", 5432).withMetadata(Map.of("management.port", "-1"));
+        Instance old = Instance.of("old", "old-1", "127.0.0.1", 8081).withMetadata(Map.of("management.port", "8081"));
+        node.discovery().replace(List.of(), List.of(db, old));
+        assertThat(listedAfter("stock-1", InstanceStatus.UP)).containsExactlyInAnyOrder("old-1 null", "stock-1 null");
+
         node.discovery()
-                .externalInstances()
-                .register(Instance.of("db", "db-1", "127.0.0.1", 5432), ExternalState.BESIDE);
-        node.discovery().externalInstances().register(old, ExternalState.ELSEWHERE);
-
-        assertThat(listedAfter("stock-1", InstanceStatus.UP)).contains("old-1 DOWN");
-    }
-
-    @Test
-    void theInstancesOfOtherSitesAreLeftToTheirOwnAdmin() {
-        node.discovery()
-                .externalInstances()
-                .announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, ""));
-        Instance imported = Instance.of("ledger", "far", "127.0.0.1", 8082)
-                .withMetadata(Map.of("management.port", "81"))
-                .withRemote(new Instance.Remote("us", true, true, 0));
-        node.discovery().externalInstances().register(imported, ExternalState.ELSEWHERE);
-        await().atMost(LIMIT)
-                .until(() -> !node.discovery().select("ledger").instances().isEmpty());
-
-        assertThat(client.getServices()).contains("ledger", "ledger--us");
-        assertThat(listedAfter("stock-1", InstanceStatus.UP)).containsExactly("stock-1 null");
+                .replace(List.of(), List.of(db.withStatus(InstanceStatus.DOWN), old.withStatus(InstanceStatus.DOWN)));
+        assertThat(listedAfter("stock-1", InstanceStatus.DOWN)).containsExactlyInAnyOrder("old-1 DOWN", "stock-1 DOWN");
     }
 
     private static NodeConfig alone() {

@@ -53,8 +53,7 @@ public final class MemoryNetwork {
         @Override
         public void probe(PortCheckScheduler.Check check, PortProbe.Threads threads, PortProbe.Listener listener) {
             if (check instanceof PortCheckScheduler.InstanceCheck it) {
-                boolean isRunning =
-                        it.node().map(node -> at(node.address()).isPresent()).orElse(true);
+                boolean isRunning = at(it.node().address()).isPresent();
                 listener.ended(isRunning ? TcpProbe.Result.ACCEPTED : TcpProbe.Result.REFUSED, null);
             } else {
                 Network.super.probe(check, threads, listener); // calls use real sockets

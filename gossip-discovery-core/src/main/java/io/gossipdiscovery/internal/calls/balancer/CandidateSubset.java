@@ -3,8 +3,8 @@ package io.gossipdiscovery.internal.calls.balancer;
 /** Selects which of its instances a {@link Balancer} lists. */
 public enum CandidateSubset {
     /**
-     * The highest-priority instances to which the caller can connect. If no local one is left, the
-     * first standby instances take their place. This list suits a load balancer that treats all
+     * The highest-priority instances to which the caller can connect. If none is left, the next priority takes their
+     * place. This list suits a load balancer that treats all
      * instances equally.
      */
     PREFERRED,

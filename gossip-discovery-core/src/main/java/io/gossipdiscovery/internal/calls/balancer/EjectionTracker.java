@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EjectionTracker {
     /**
-     * The number of other instances with the same site and API version that are also checked when an instance turns out
+     * The number of other instances with the same API version that are also checked when an instance turns out
      * to be unreachable.
      */
     private static final int CHECKED_SIBLINGS = 2;
@@ -94,8 +94,8 @@ final class EjectionTracker {
     }
 
     /**
-     * Asks for checks of a few siblings of an unreachable instance, so that the outage of a whole
-     * site is found by checks rather than by failing calls.
+     * Asks for checks of a few siblings of an unreachable instance, so that the outage of a whole zone is found by
+     * checks rather than by failing calls.
      */
     void requestSiblingChecks(CheckRequest failed, Collection<TrackedInstance> all) {
         all.stream()

@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Rates the health of an instance from 0 to 1. If the preferred instances have low scores, calls
- * move to instances of lower priority, such as those in another site. The score is an absolute
+ * move to instances of lower priority, or to the fallback. The score is an absolute
  * measure, whereas {@link OutlierDetector} compares an instance with the service's other instances.
  * Not thread-safe.
  *
@@ -94,11 +94,11 @@ final class HealthScore {
 
     /**
      * Updates the failure rate with the outcome of a call. If many calls in a row have failed in
-     * this instance's site, a single failure marks the instance as failing. This lets calls fail
-     * over from a large site without waiting for each of its instances to fail several times.
+     * this instance's service, a single failure marks the instance as failing. This lets calls fail
+     * over from a large service without waiting for each of its instances to fail several times.
      *
      * @param faultsInARow the number of consecutive failed calls to instances with the {@linkplain
-     *     SiblingBaseline same site and API version}, including this call, or 0 if this call did
+     *     SiblingBaseline same API version}, including this call, or 0 if this call did
      *     not fail
      */
     void add(long faultsInARow, long nowNanos) {

@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Collects evidence that an instance has more bad calls than its siblings, the service's other
- * instances with the same site and API version. A call is bad unless it succeeds within four times
+ * instances with the same API version. A call is bad unless it succeeds within four times
  * the usual duration. Not thread-safe.
  *
  * <p>The method is the CUSUM test (Page, 1954). It compares two hypotheses: the instance is faulty

@@ -3,7 +3,7 @@ package io.gossipdiscovery.internal.calls.balancer;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The call statistics of a group of comparable instances (same site and API version), against which
+ * The call statistics of a group of comparable instances (same API version), against which
  * each of them is measured. Not thread-safe.
  */
 final class SiblingBaseline {
@@ -45,7 +45,7 @@ final class SiblingBaseline {
 
     /**
      * The number of consecutive failed calls, counted across all instances of the service that
-     * share this site and API version.
+     * share this API version.
      */
     long faultsInARow;
 

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class ProblemOrder {
 
     /**
-     * A failed join comes first, because it explains why services are missing. The notes about instances, sites and
-     * nodes follow the entries about failing calls.
+     * A failed join comes first, because it explains why services are missing. The notes about instances and nodes
+     * follow the entries about failing calls.
      */
     private static final Comparator<Problem> BY_SEVERITY_AND_NAME = Comparator.comparing(Problem::ended)
             .thenComparing(it -> it.kind() != ProblemKind.NOT_JOINED)

@@ -52,26 +52,23 @@ public record CallReport(
      * The calls to one service.
      *
      * @param idleMillis the time since the latest call, however long ago that was
-     * @param detour the name of the site to which the calls fail over, or {@link #FALLBACK}. It is
-     *     empty if they go to instances of this site
+     * @param hasFallenBack whether the calls go to the fallback address
      */
     public record Callee(
             String service,
             CallSeries series,
             long idleMillis,
             Symptom latestError,
-            String detour,
+            boolean hasFallenBack,
             List<Fault> faults,
             boolean isFallbackUnreachable) {
-        /** The detour through the fallback address. No site can have this name. */
-        public static final String FALLBACK = "the fallback address";
 
         public Callee(String service, CallSeries series, long idleMillis, Symptom latestError) {
-            this(service, series, idleMillis, latestError, "", List.of(), false);
+            this(service, series, idleMillis, latestError, false, List.of(), false);
         }
 
-        public Callee withRouting(String detour, List<Fault> faults, boolean isFallbackUnreachable) {
-            return new Callee(service, series, idleMillis, latestError, detour, faults, isFallbackUnreachable);
+        public Callee withRouting(boolean hasFallenBack, List<Fault> faults, boolean isFallbackUnreachable) {
+            return new Callee(service, series, idleMillis, latestError, hasFallenBack, faults, isFallbackUnreachable);
         }
 
         boolean hasRecentErrors() {
@@ -84,7 +81,7 @@ public record CallReport(
                     CallSeries.sum(List.of(series, other.series)),
                     Math.min(idleMillis, other.idleMillis),
                     hasRecentErrors() ? latestError : other.latestError,
-                    detour.isEmpty() ? other.detour : detour,
+                    hasFallenBack || other.hasFallenBack,
                     Stream.concat(faults.stream(), other.faults.stream())
                             .distinct()
                             .toList(),
@@ -133,7 +130,7 @@ public record CallReport(
                 series(codec, it.series),
                 codec.varint(it.idleMillis, MAX_NUMBER),
                 codec.constant(it.latestError, Symptom.ERROR),
-                text(codec, it.detour),
+                codec.flag(it.hasFallenBack),
                 codec.groups(
                         it.faults,
                         new Fault("", 0, InstanceFault.FAILING_OUTLIER),

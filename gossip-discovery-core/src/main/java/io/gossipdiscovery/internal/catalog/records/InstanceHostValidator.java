@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
  * node registers {@code 127.0.0.1}, callers would connect to their own machine. With a link-local
  * address, an attacker could direct them to their cloud's metadata service.
  *
- * <p>The check applies to every instance, whether it comes from a member, the application, an agent
- * or another site. It makes no DNS lookup. The syntax of the host is checked by {@link Instance}.
+ * <p>The check applies to every instance, whether it comes from a member, the application or an agent. It makes no
+ * DNS lookup. The syntax of the host is checked by {@link Instance}.
  *
  * @param owner the address of the node that registers the instance
  * @param here the address of the node that uses it, which may be the same node

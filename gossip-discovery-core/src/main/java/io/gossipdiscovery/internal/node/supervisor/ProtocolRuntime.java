@@ -63,8 +63,9 @@ public final class ProtocolRuntime {
         driver = new ProtocolDriver(eventLoop, transport, swim, this::notifyListeners, owner);
     }
 
-    public void start() {
-        driver.start(firstRecords);
+    /** Starts the protocol with the records of its first announcement. */
+    public void start(List<MetadataRecord> records) {
+        driver.start(records);
     }
 
     /**

@@ -2,7 +2,9 @@ package io.gossipdiscovery.internal.node.supervisor;
 
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.common.DaemonThreads;
+import io.gossipdiscovery.internal.swim.message.MetadataRecord;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -74,11 +76,11 @@ public final class Supervisor {
      * Starts the node's initial {@link ProtocolRuntime}, which runs the gossip protocol, and the
      * thread that replaces the runtime if it fails.
      */
-    public void start() {
+    public void start(List<MetadataRecord> records) {
         thread.setName("gossip-supervisor-" + runtime.transport().port());
         thread.setDaemon(true);
         runtime.eventLoop().setSupervisor(thread);
-        runtime.start();
+        runtime.start(records);
         thread.start();
     }
 

@@ -62,8 +62,8 @@ public record TerminatedInstance(
     /** The reason why an instance is no longer registered. Later versions may add causes. */
     public enum Cause {
         /**
-         * The instance was deregistered while its node kept running. If the node registered it on
-         * behalf of another process, that process may have either stopped or crashed.
+         * The instance was deregistered while its node kept running. If that node is an agent, its program may have
+         * either stopped or crashed.
          */
         DEREGISTERED,
         /** The node left the cluster in an orderly way. */
@@ -76,9 +76,8 @@ public record TerminatedInstance(
          */
         REPLACED,
         /**
-         * This node did not observe why the instance stopped. Either the instance's node
-         * disappeared while this node was paused, or the instance was known only through an
-         * intermediary, such as an agent, that has gone away.
+         * This node did not observe why the instance stopped. The instance's node disappeared while this node was
+         * paused.
          */
         UNKNOWN
     }

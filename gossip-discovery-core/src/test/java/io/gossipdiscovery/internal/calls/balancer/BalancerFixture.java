@@ -43,8 +43,8 @@ final class BalancerFixture {
         return new Target(host, 80);
     }
 
-    static String[] hosts(String site, int count) {
-        return IntStream.rangeClosed(1, count).mapToObj(i -> site + "-" + i).toArray(String[]::new);
+    static String[] hosts(String prefix, int count) {
+        return IntStream.rangeClosed(1, count).mapToObj(i -> prefix + "-" + i).toArray(String[]::new);
     }
 
     static List<Target> targets(String... hosts) {
@@ -55,9 +55,9 @@ final class BalancerFixture {
         return Candidate.of(host, Priority.HEALTHY);
     }
 
-    /** Returns an instance in another site. The host "us-1" is in the site "us". */
+    /** Returns a standby instance. Hosts that start with "us" get calls before the other ones. */
     static Candidate<String> standby(String host) {
-        return Candidate.of(host, Priority.STANDBY).withSite(host.split("-")[0]);
+        return healthy(host).withPriority(Priority.STANDBY, host.startsWith("us") ? 0 : 1);
     }
 
     static Candidate<String> lastResort(String host) {

@@ -71,15 +71,15 @@ class EjectionTrackerTest {
     }
 
     @Test
-    void checksFindOutThatAWholeSiteIsCutOff() {
-        String[] site = hosts("us", 20);
-        List<Candidate<String>> all = Stream.concat(Stream.of(site), Stream.of("ap"))
+    void checksFindOutThatAWholePriorityIsCutOff() {
+        String[] cutOff = hosts("us", 20);
+        List<Candidate<String>> all = Stream.concat(Stream.of(cutOff), Stream.of("ap"))
                 .map(BalancerFixture::standby)
                 .toList();
         stock.balancer.update(all, stock.now);
 
         stock.failToConnect(REFUSED, "us-1");
-        IntStream.range(0, 5).forEach(round -> stock.check(site));
+        IntStream.range(0, 5).forEach(round -> stock.check(cutOff));
 
         assertThat(stock.call(10)).containsOnly("ap");
     }

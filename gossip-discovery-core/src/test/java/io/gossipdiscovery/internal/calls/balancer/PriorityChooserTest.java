@@ -9,7 +9,6 @@ import static io.gossipdiscovery.internal.calls.balancer.ConnectionFailure.REFUS
 import static io.gossipdiscovery.internal.calls.balancer.Outcome.CLIENT_ERROR;
 import static io.gossipdiscovery.internal.calls.balancer.Outcome.ERROR;
 import static io.gossipdiscovery.internal.calls.balancer.Outcome.SUCCESS;
-import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -82,7 +81,7 @@ class PriorityChooserTest {
     }
 
     @Test
-    void callsFailOverFromALargeSiteAfterAboutOneFailurePerInstance() {
+    void callsFailOverFromALargeStandbyAfterAboutOneFailurePerInstance() {
         List<String> all = new ArrayList<>(List.of(hosts("us", 30)));
         all.add("ap");
         stock.balancer.update(all.stream().map(BalancerFixture::standby).toList(), stock.now);
@@ -178,18 +177,6 @@ class PriorityChooserTest {
         assertThat(share(stock.call(2000), "eu")).isGreaterThan(0.99);
     }
 
-    @Test
-    void theStartAndTheEndOfAFailoverAreReported() {
-        stock.answer(ERROR, "eu");
-        stock.call(100);
-        assertThat(stock.events()).containsExactly("FAILOVER_STARTED us");
-
-        stock.answer(SUCCESS, "eu");
-        stock.callFor(ofMinutes(1));
-
-        assertThat(stock.events()).containsExactly("FAILOVER_ENDED eu");
-    }
-
     @Nested
     class Zones {
         @BeforeEach
@@ -203,7 +190,7 @@ class PriorityChooserTest {
         }
 
         @Test
-        void aFailingZoneIsLeftForAnotherZoneAndNotForAnotherSite() {
+        void aFailingZoneIsLeftForAnotherZoneAndNotForAStandby() {
             stock.answer(ERROR, "near");
             List<String> called = stock.call(1000);
             assertThat(share(called, "far")).isGreaterThan(0.98);

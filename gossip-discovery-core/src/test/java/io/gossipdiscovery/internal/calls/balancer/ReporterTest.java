@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.calls.balancer;
 
 import static io.gossipdiscovery.internal.calls.balancer.BalancerFixture.healthy;
 import static io.gossipdiscovery.internal.calls.balancer.BalancerFixture.hosts;
-import static io.gossipdiscovery.internal.calls.balancer.BalancerFixture.standby;
 import static io.gossipdiscovery.internal.calls.balancer.Outcome.ERROR;
 import static io.gossipdiscovery.internal.calls.balancer.Outcome.SUCCESS;
 import static java.time.Duration.ofMinutes;
@@ -66,19 +65,5 @@ class ReporterTest {
         stock.pass(ofMinutes(5));
 
         assertThat(stock.balancer.snapshot(stock.now).statistics()).isEmpty();
-    }
-
-    @Test
-    void aFailoverIsNotShownWhileTheApplicationKeepsTheCallsInTheSite() {
-        stock.list(healthy("eu"), standby("us"));
-        for (int i = 0; i < 10; i++) {
-            stock.balancer.start("eu", stock.now).end(ERROR, stock.now);
-        }
-        assertThat(stock.balancer.snapshot(stock.now).failover()).isEmpty();
-
-        stock.answer(ERROR, "eu");
-        stock.call(2);
-
-        assertThat(stock.balancer.snapshot(stock.now).failover()).isPresent();
     }
 }

@@ -4,16 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.NodeMetadata;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -30,10 +28,7 @@ class InstanceCodecTest {
             .withSecure(true)
             .withStatus(InstanceStatus.DRAINING)
             .withVersion("2.0")
-            .withMetadata(Map.of("zone", "ä"))
-            .withRemote(new Instance.Remote("us", false, true, 200));
-
-    private final List<String> dropped = new ArrayList<>();
+            .withMetadata(Map.of("zone", "ä"));
 
     static Stream<Field> fields() {
         return Stream.of(Instance.class.getDeclaredFields())
@@ -44,7 +39,10 @@ class InstanceCodecTest {
     @ParameterizedTest
     @MethodSource("fields")
     void everyFieldReachesOtherNodes(Field field) throws ReflectiveOperationException {
-        Instance received = decode(InstanceCodec.encode(COMPLETE)).get(0);
+        NodeMetadata sent = NodeMetadata.first(Map.of()).next(List.of(COMPLETE));
+        Instance received = TestRecords.decode(2, TestRecords.encode(sent), Assertions::fail)
+                .instances()
+                .get(0);
 
         assertThat(field.get(COMPLETE)).as("its value in COMPLETE").isNotEqualTo(field.get(BARE));
         assertThat(field.get(received)).isEqualTo(field.get(COMPLETE));
@@ -62,31 +60,5 @@ class InstanceCodecTest {
 
         assertThat(changed).isNotEqualTo(BARE).doesNotHaveToString(BARE.toString());
         assertThat(with.invoke(COMPLETE, field.get(COMPLETE))).isEqualTo(COMPLETE);
-    }
-
-    @Test
-    void anInvalidInstanceDoesNotAffectItsNeighbours() {
-        byte[] good = InstanceCodec.encode(BARE);
-        byte[] bad = good.clone();
-        bad[2] = '/'; // the name of the service
-
-        assertThat(decode(good, bad, good)).containsExactly(BARE, BARE);
-        assertThat(dropped).hasSize(1);
-    }
-
-    @Test
-    void theFirstInstancesOfATruncatedOrOversizedListAreDecoded() {
-        byte[] good = InstanceCodec.encode(BARE);
-
-        assertThat(decode(good, Arrays.copyOf(good, 5))).hasSize(1);
-        assertThat(decode(good, good, good, good, good)).hasSize(3);
-        assertThat(dropped).hasSize(2);
-    }
-
-    private List<Instance> decode(byte[]... parts) {
-        ByteBuffer all =
-                ByteBuffer.allocate(Stream.of(parts).mapToInt(it -> it.length).sum());
-        Stream.of(parts).forEach(all::put);
-        return InstanceCodec.decodeAll(all.array(), 3, dropped::add);
     }
 }

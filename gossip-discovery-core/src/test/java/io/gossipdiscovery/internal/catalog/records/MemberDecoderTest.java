@@ -11,8 +11,6 @@ import io.gossipdiscovery.internal.swim.message.MetadataRecord;
 import io.gossipdiscovery.internal.swim.message.RecordKey;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
-import io.gossipdiscovery.model.ExternalInstance;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
@@ -40,24 +38,21 @@ class MemberDecoderTest {
 
     @Test
     void onlyAChangedRecordIsDecodedAgain() {
-        announce(List.of(own("a"), own("b"), own("c")), List.of(external("x"), external("z")));
+        announce(List.of(own("a"), own("b"), own("c")));
         Member before = node.member(OWNER);
         Member other = node.member(OTHER);
 
-        announce(List.of(own("b"), own("c").withVersion("2")), List.of(external("x"), external("y"), external("z")));
+        announce(List.of(own("b"), own("c").withVersion("2")));
 
         Member after = node.member(OWNER);
         assertThat(after.instances()).containsExactly(own("b"), own("c").withVersion("2"));
-        assertThat(after.externalInstances()).containsExactly(external("x"), external("y"), external("z"));
         assertThat(after.instances().get(0)).isSameAs(before.instances().get(1));
-        assertThat(after.externalInstances().get(2))
-                .isSameAs(before.externalInstances().get(1));
         assertThat(node.member(OTHER)).isSameAs(other);
     }
 
     @Test
     void aChangeOfTheStatusKeepsTheMetadata() {
-        announce(List.of(own("a")), List.of());
+        announce(List.of(own("a")));
         NodeMetadata before = node.member(OWNER).metadata().orElseThrow();
 
         node.receive(OTHER, new Rumor.Suspect(OWNER, 1, OTHER, FailureEvidence.NO_REPLY));
@@ -77,16 +72,10 @@ class MemberDecoderTest {
                     .limit(random.nextInt(7))
                     .map(MemberDecoderTest::own)
                     .toList();
-            List<ExternalInstance> external = ids.stream()
-                    .skip(random.nextInt(7))
-                    .sorted()
-                    .map(MemberDecoderTest::external)
-                    .toList();
 
-            announce(own, external);
+            announce(own);
 
             assertThat(node.member(OWNER).instances()).isEqualTo(own);
-            assertThat(node.member(OWNER).externalInstances()).isEqualTo(external);
         }
         assertThat(node.rejections).isEmpty();
     }
@@ -94,27 +83,27 @@ class MemberDecoderTest {
     @Test
     void anInvalidRecordIsSkippedButStillIncludedInTheViewHash() {
         MetadataRecord valid = record(RecordCodec.INSTANCE, 1, own("a"));
-        receive(node, garbage(RecordCodec.INSTANCE, 1), valid, garbage(RecordCodec.LINK, 1));
+        receive(node, garbage(RecordCodec.INSTANCE, 1), valid, garbage(RecordCodec.PROBLEM, 1));
 
         assertThat(node.member(OWNER).instances()).containsExactly(own("a"));
         assertThat(node.rejections).containsExactly(DropReason.INVALID_INSTANCE, DropReason.INVALID_INSTANCE);
         TestNode second = TestNode.withMembers(OWNER, OTHER);
         version = 0;
-        receive(second, garbage(RecordCodec.INSTANCE, 2), valid, garbage(RecordCodec.LINK, 1));
+        receive(second, garbage(RecordCodec.INSTANCE, 2), valid, garbage(RecordCodec.PROBLEM, 1));
         assertThat(second.member(OWNER)).isEqualTo(node.member(OWNER));
         assertThat(second.swim.viewHash()).isNotEqualTo(node.swim.viewHash());
     }
 
     @Test
     void aDuplicateIsUsedOnceTheOriginalHasGone() {
-        ExternalInstance later = new ExternalInstance(own("x"), ExternalState.ELSEWHERE, 2, false);
-        MetadataRecord duplicate = record(RecordCodec.EXTERNAL_INSTANCE, 1, later);
+        Instance later = own("x").withVersion("2");
+        MetadataRecord duplicate = record(RecordCodec.INSTANCE, 1, later);
 
-        receive(node, record(RecordCodec.EXTERNAL_INSTANCE, 0, external("x")), duplicate);
-        assertThat(node.member(OWNER).externalInstances()).containsExactly(external("x"));
+        receive(node, record(RecordCodec.INSTANCE, 0, own("x")), duplicate);
+        assertThat(node.member(OWNER).instances()).containsExactly(own("x"));
         receive(node, duplicate);
 
-        assertThat(node.member(OWNER).externalInstances()).containsExactly(later);
+        assertThat(node.member(OWNER).instances()).containsExactly(later);
         assertThat(node.rejections).containsExactly(DropReason.INVALID_INSTANCE);
     }
 
@@ -138,16 +127,12 @@ class MemberDecoderTest {
 
         assertThat(List.of(
                         record(RecordCodec.LABELS, 0, new RecordCodec.Labels(entries)),
-                        record(RecordCodec.INSTANCE, 0, instance),
-                        record(
-                                RecordCodec.EXTERNAL_INSTANCE,
-                                0,
-                                new ExternalInstance(instance, ExternalState.BESIDE, 1, false))))
+                        record(RecordCodec.INSTANCE, 0, instance)))
                 .allMatch(it -> RecordCodec.HINTS.decodedBytes(it) > 200 * 150);
     }
 
-    private void announce(List<Instance> own, List<ExternalInstance> external) {
-        receive(node, encoder.encode(own, external, List.of(), List.of()).toArray(MetadataRecord[]::new));
+    private void announce(List<Instance> own) {
+        receive(node, encoder.encode(own, List.of()).toArray(MetadataRecord[]::new));
     }
 
     private void receive(TestNode receiver, MetadataRecord... records) {
@@ -165,9 +150,5 @@ class MemberDecoderTest {
 
     private static Instance own(String id) {
         return Instance.of("db", id, "10.9.0.1", 5432);
-    }
-
-    private static ExternalInstance external(String id) {
-        return new ExternalInstance(own(id), ExternalState.ELSEWHERE, 1, false);
     }
 }

@@ -68,7 +68,7 @@ class ProblemRecordTest {
     }
 
     private static byte[] encode(List<NodeProblem> problems) {
-        return TestRecords.encode(new NodeMetadata(1, new TreeMap<>(), List.of(), List.of(), List.of(), problems));
+        return TestRecords.encode(new NodeMetadata(1, new TreeMap<>(), List.of(), problems));
     }
 
     private List<NodeProblem> decode(byte[] content) {

@@ -1,10 +1,13 @@
 package io.gossipdiscovery.internal.catalog.records;
 
+import io.gossipdiscovery.internal.common.Limits;
+import io.gossipdiscovery.internal.swim.message.Codec;
 import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.RecordKey;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import java.util.List;
@@ -18,14 +21,16 @@ public final class TestRecords {
 
     public static MemberMetadata records(NodeMetadata it) {
         RecordEncoder encoder = new RecordEncoder(it.labels());
-        return new MemberMetadata(
-                it.version(),
-                WireVersions.CURRENT,
-                encoder.encode(it.instances(), it.externalInstances(), it.links(), it.problems()));
+        return new MemberMetadata(it.version(), WireVersions.CURRENT, encoder.encode(it.instances(), it.problems()));
     }
 
     public static byte[] encode(NodeMetadata metadata) {
         return records(metadata).toRumor(OWNER).content();
+    }
+
+    /** Returns the bytes of an instance, including its length. */
+    public static byte[] encode(Instance instance) {
+        return Codec.toBytes(Limits.REGISTERED_BYTES, out -> InstanceCodec.readOrWrite(out, instance));
     }
 
     /** Returns null if the bytes are no list of records. */

@@ -33,7 +33,7 @@ class SupervisorTest implements Supervisor.Owner, ProtocolDriver.Owner {
         NodeId self = new NodeId(Address.of(ip, transport.port()), 1);
         supervisor = new Supervisor(
                 new ProtocolRuntime(NodeConfig.local(), self, eventLoop, transport, List.of(), this), this);
-        supervisor.start();
+        supervisor.start(List.of());
     }
 
     @AfterEach

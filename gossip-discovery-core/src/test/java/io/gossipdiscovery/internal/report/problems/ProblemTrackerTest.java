@@ -4,7 +4,6 @@ import static io.gossipdiscovery.model.ProblemKind.BRIDGE_OPEN;
 import static io.gossipdiscovery.model.ProblemKind.CALLS_FAIL;
 import static io.gossipdiscovery.model.ProblemKind.FALLBACK;
 import static io.gossipdiscovery.model.ProblemKind.LAST_RESORT;
-import static io.gossipdiscovery.model.ProblemKind.SITE_IMPAIRED;
 import static io.gossipdiscovery.model.ProblemKind.TCP_BLOCKED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -19,12 +18,9 @@ import io.gossipdiscovery.internal.calls.diagnosis.OwnCalls;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.Router;
-import io.gossipdiscovery.internal.catalog.Sites;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.ExternalInstance;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
@@ -32,11 +28,7 @@ import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.model.NodeProblem;
-import io.gossipdiscovery.model.SiteLink;
-import io.gossipdiscovery.model.SiteLink.State;
 import io.gossipdiscovery.model.Subscription;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,11 +43,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An application in the site eu calls orders. The tracker is updated once a second. */
+/** An application calls orders. The tracker is updated once a second. */
 class ProblemTrackerTest {
 
     private static final long SECOND = 1_000_000_000L;
-    private static final int LINK_NODE = 100;
 
     private final List<NamedBalancer> balancers = new ArrayList<>();
     private final ProblemTracker tracker = new ProblemTracker(balancers, OwnCalls::problemsOf);
@@ -276,7 +267,7 @@ class ProblemTrackerTest {
         assertThat(changes).isOne();
     }
 
-    /** Instances and link nodes come and go, and calls have the usual errors at changing rates. */
+    /** Instances come and go, and calls have the usual errors at changing rates. */
     @ParameterizedTest
     @MethodSource("seeds")
     void aHealthyClusterHasNoProblem(long seed) {
@@ -288,7 +279,6 @@ class ProblemTrackerTest {
                 : random.nextDouble() < declined ? Outcome.CLIENT_ERROR : Outcome.SUCCESS;
         List<Integer> running = new ArrayList<>(List.of(1));
         run(1);
-        link(State.LINKED, "");
         for (int node = 2; node < 60; node++) {
             int rate = random.nextInt(3) * random.nextInt(10);
             if (running.size() == 1 || random.nextBoolean()) {
@@ -301,11 +291,6 @@ class ProblemTrackerTest {
                 run(old, InstanceStatus.DRAINING);
                 call(random.nextInt(20), rate, outcomes);
                 end(old, MemberStatus.LEFT);
-            }
-            if (random.nextInt(5) == 0) {
-                link(State.CONNECTING, "");
-                call(random.nextInt(9), rate, outcomes);
-                link(State.LINKED, "");
             }
             call(10 + random.nextInt(30), rate, outcomes);
         }
@@ -331,53 +316,6 @@ class ProblemTrackerTest {
     }
 
     @Test
-    void aStandbySiteThatWouldNotWorkIsAProblem() {
-        run(1);
-        link(State.LINKED, "cannot connect to orders in us");
-        call(11, 1, () -> Outcome.SUCCESS);
-        assertThat(problems)
-                .containsExactly(new Problem(
-                        SITE_IMPAIRED,
-                        "us",
-                        false,
-                        "Site us is not fully usable.",
-                        "Reason: cannot connect to orders in us."));
-
-        link(State.DISCONNECTED, "");
-        pass(1);
-        assertThat(problems).extracting(Problem::summary).containsExactly("Site us is disconnected.");
-
-        link(State.EXPORT_ONLY, "");
-        pass(10);
-        assertThat(problems).isEmpty();
-        assertThat(changes).isEqualTo(2);
-    }
-
-    @Test
-    void aSiteAffectsCallsWhileTheyGoThere() {
-        link(State.DISCONNECTED, "us does not answer");
-
-        call(11, 1, () -> Outcome.SUCCESS);
-
-        assertThat(problems)
-                .extracting(Problem::kind, Problem::affectsCalls)
-                .containsExactly(tuple(LAST_RESORT, true), tuple(SITE_IMPAIRED, true));
-    }
-
-    @Test
-    void aLinkThatIsMostlyBrokenIsOneProblem() {
-        run(1);
-        for (int i = 0; i < 100; i++) {
-            link(State.DISCONNECTED, "");
-            pass(5);
-            link(State.LINKED, "");
-            pass(2);
-        }
-
-        assertThat(changes).isOne();
-    }
-
-    @Test
     void aServiceThatHasOnlyLostInstancesIsAProblem() {
         run(1);
         run(2);
@@ -394,34 +332,21 @@ class ProblemTrackerTest {
     }
 
     @Test
-    void aServiceThatHasOnlyUnconfirmedInstancesIsAProblem() {
-        set(1, List.of(), List.of(orders(1)), List.of(), List.of());
-        end(1, MemberStatus.DEAD);
-
-        pass(11);
-
-        assertThat(problems).extracting(Problem::kind).containsExactly(LAST_RESORT);
-    }
-
-    @Test
     void theWorstProblemComesFirstAndThoseOfANodeEndWithIt() {
         List<NodeProblem> announced =
                 List.of(new NodeProblem(BRIDGE_OPEN, "Open."), new NodeProblem(TCP_BLOCKED, "Blocked."));
-        set(7, List.of(), List.of(), List.of(), announced);
+        set(7, List.of(), announced);
         run(1);
-        link(State.DISCONNECTED, "");
         assertThat(CatalogProblems.of(catalog, List.copyOf(members.values())))
                 .extracting(Problem::kind)
-                .containsExactly(SITE_IMPAIRED, TCP_BLOCKED, BRIDGE_OPEN);
+                .containsExactly(TCP_BLOCKED, BRIDGE_OPEN);
 
         call(30, 10, () -> Outcome.ERROR);
-        assertThat(problems)
-                .extracting(Problem::kind)
-                .containsExactly(CALLS_FAIL, SITE_IMPAIRED, TCP_BLOCKED, BRIDGE_OPEN);
+        assertThat(problems).extracting(Problem::kind).containsExactly(CALLS_FAIL, TCP_BLOCKED, BRIDGE_OPEN);
 
         end(7, MemberStatus.LEFT);
         call(10, 10, () -> Outcome.ERROR);
-        assertThat(problems).extracting(Problem::kind).containsExactly(CALLS_FAIL, SITE_IMPAIRED);
+        assertThat(problems).extracting(Problem::kind).containsExactly(CALLS_FAIL);
     }
 
     private void call(int seconds, int perSecond, Supplier<Outcome> outcomes) {
@@ -461,12 +386,7 @@ class ProblemTrackerTest {
     }
 
     private void run(int node, InstanceStatus status) {
-        set(node, List.of(orders(node).withStatus(status)), List.of(), List.of(), List.of());
-    }
-
-    private void link(State state, String problem) {
-        SiteLink link = new SiteLink("eu", "us", 0, state, Instant.EPOCH, Duration.ZERO, problem);
-        set(LINK_NODE, List.of(), Sites.imports("us", 2), List.of(link), List.of());
+        set(node, List.of(orders(node).withStatus(status)), List.of());
     }
 
     private void end(int node, MemberStatus status) {
@@ -479,12 +399,8 @@ class ProblemTrackerTest {
         set(node, new Member(member.id(), MemberStatus.DEAD, 1, member.metadata(), false, false, true));
     }
 
-    private void set(
-            int node, List<Instance> own, List<Instance> others, List<SiteLink> links, List<NodeProblem> announced) {
-        List<ExternalInstance> external = others.stream()
-                .map(it -> new ExternalInstance(it, ExternalState.ELSEWHERE, 1, false))
-                .toList();
-        var metadata = new NodeMetadata(1, new TreeMap<>(), own, external, links, announced);
+    private void set(int node, List<Instance> own, List<NodeProblem> announced) {
+        var metadata = new NodeMetadata(1, new TreeMap<>(), own, announced);
         set(node, new Member(TestNode.nodeId(node, 1), MemberStatus.ALIVE, 1, Optional.of(metadata)));
     }
 

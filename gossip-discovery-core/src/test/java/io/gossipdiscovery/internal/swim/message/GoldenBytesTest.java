@@ -6,17 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.internal.report.history.TerminatedInstance;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.ExternalInstance;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.model.SiteLink;
 import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -112,10 +107,9 @@ class GoldenBytesTest {
                 .isEqualTo("0101"
                         + "0007"
                         + "047a6f6e650161"
-                        + "0112"
+                        + "0111"
                         + "0173"
                         + "0169"
-                        + "00"
                         + "0168"
                         + "1f90"
                         + "01"
@@ -124,21 +118,12 @@ class GoldenBytesTest {
                         + "01"
                         + "016b"
                         + "0176");
-        assertThat(TestRecords.records(metadata).hash()).isEqualTo(0x530bd0c42a770af3L);
+        assertThat(TestRecords.records(metadata).hash()).isEqualTo(0x4945bc415607a728L);
     }
 
     @Test
-    void externalInstancesAndTheirChanges() {
+    void changesOfMetadata() {
         String node = "040a0000011f0a0102030405060708";
-        Instance imported = Instance.of("s", "i", "h", 8080).withRemote(new Instance.Remote("u", false, true, 9));
-        var external = new ExternalInstance(imported, ExternalState.ELSEWHERE, 200, true);
-        var link = new SiteLink(
-                "e", "u", 2, SiteLink.State.DISCONNECTED, Instant.ofEpochMilli(200), Duration.ofMillis(80), "p");
-        var metadata = new NodeMetadata(1, new TreeMap<>(), List.of(), List.of(external), List.of(link));
-        assertThat(hex(TestRecords.encode(metadata)))
-                .isEqualTo("0101"
-                        + ("0218" + "13" + "01730169" + "06017500010964" + "01681f9000000000" + "01c80101")
-                        + ("030c" + "0165" + "0175" + "0202" + "c801" + "50" + "0170" + "64"));
         List<Rumor.RecordUpdate> updates = List.of(
                 new Rumor.RecordUpdate(new RecordKey(1, 0), new byte[] {7}),
                 new Rumor.RecordUpdate(new RecordKey(2, 4), null));
@@ -160,9 +145,6 @@ class GoldenBytesTest {
         assertThat(Arrays.toString(TerminatedInstance.Cause.values()))
                 .startsWith("[DEREGISTERED, LEFT, DIED, REPLACED, UNKNOWN");
         assertThat(Arrays.toString(FailureEvidence.values())).startsWith("[NO_REPLY, FROZEN, CONNECTION_REFUSED");
-        assertThat(Arrays.toString(SiteLink.State.values()))
-                .startsWith("[LINKED, CONNECTING, DISCONNECTED, EXPORT_ONLY");
-        assertThat(Arrays.toString(ExternalState.values())).startsWith("[BESIDE, ELSEWHERE, UNREACHABLE");
         assertThat(Arrays.toString(MemberStatus.values())).startsWith("[ALIVE, SUSPECT, DEAD, LEFT");
         assertThat(Arrays.toString(InstanceStatus.values()))
                 .startsWith("[UP, STARTING, DRAINING, OUT_OF_SERVICE, DOWN, UNKNOWN");

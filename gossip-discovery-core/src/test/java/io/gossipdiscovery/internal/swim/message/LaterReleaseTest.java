@@ -81,7 +81,7 @@ class LaterReleaseTest {
 
     @Test
     void metadataAndInstancesCanGetFieldsFlagsAndAStatus() {
-        String instance = group("0173" + "0169" + "00" + "0168" + "0050" + "fe" + "09" + "00" + "00" + NEW_FIELD);
+        String instance = group("0173" + "0169" + "0168" + "0050" + "fe" + "09" + "00" + "00" + NEW_FIELD);
         byte[] content = HexFormat.of().parseHex("0102" + "01" + instance + "1f" + group(NEW_FIELD));
         assertThat(TestRecords.decode(1, content, Assertions::fail).instances())
                 .containsExactly(Instance.of("s", "i", "h", 80).withStatus(InstanceStatus.UNKNOWN));

@@ -9,15 +9,12 @@ import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Rumor;
-import io.gossipdiscovery.model.ExternalInstance;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.model.SiteLink;
+import io.gossipdiscovery.model.NodeProblem;
+import io.gossipdiscovery.model.ProblemKind;
 import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -27,6 +24,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -99,14 +97,9 @@ class MetadataDeltaTest {
     @Test
     void aDeltaCannotBringAnInstanceThatTheWholeCouldNot() {
         node.receive(OWNER, whole(version(1, "a")));
-        ExternalInstance local =
-                new ExternalInstance(Instance.of("db", "b", "169.254.169.254", 80), ExternalState.ELSEWHERE, 1, false);
+        Instance local = Instance.of("db", "b", "169.254.169.254", 80);
 
-        node.receive(
-                OWNER,
-                delta(
-                        version(1, "a"),
-                        new NodeMetadata(2, LABELS, List.of(), List.of(external("a"), local), List.of())));
+        node.receive(OWNER, delta(version(1, "a"), new NodeMetadata(2, LABELS, List.of(instance("a"), local))));
 
         assertThat(known(node)).isEqualTo(version(2, "a"));
         assertThat(node.rejections).containsExactly(DropReason.INVALID_INSTANCE);
@@ -124,40 +117,13 @@ class MetadataDeltaTest {
     }
 
     @Test
-    void aNodeReplacesAForgedDeltaInItsNameAndKeepsItsExternalInstances() {
-        node.setInstances(List.of(), List.of(external("a")), List.of());
+    void aNodeReplacesAForgedDeltaInItsNameAndKeepsItsInstances() {
+        node.setInstances(List.of(instance("a")));
 
         node.receive(OWNER, new Rumor.MetadataDelta(SELF, 2, 7, 0, List.of()));
 
         assertThat(node.member(SELF).metadata().orElseThrow().version()).isEqualTo(8);
-        assertThat(node.member(SELF).externalInstances()).containsExactly(external("a"));
-    }
-
-    @Test
-    void manyRemovalsDoNotHoldBackANewInstance() {
-        for (int i = 0; i < 100; i++) {
-            node.setInstances(List.of(), List.of(external("gone-" + i)), List.of());
-        }
-        node.run(400);
-
-        node.setInstances(List.of(), List.of(external("gone-99"), external("new")), List.of());
-        node.run(400);
-
-        assertThat(node.member(SELF).externalInstances()).contains(external("new"));
-    }
-
-    @Test
-    void aDeregistrationOfAnotherNodesInstanceDoesNotWait() {
-        List<ExternalInstance> external = new ArrayList<>();
-        for (int i = 0; i < 10; i++) {
-            external.add(external("new-" + i));
-            node.setInstances(List.of(), external, List.of());
-        }
-        external.add(new ExternalInstance(external("other").instance(), ExternalState.ELSEWHERE, 2, true));
-
-        node.setInstances(List.of(), external, List.of());
-
-        assertThat(node.member(SELF).externalInstances()).isEqualTo(external);
+        assertThat(node.member(SELF).instances()).containsExactly(instance("a"));
     }
 
     private static Rumor.Metadata withUnknownRecord(Rumor.Metadata rumor) {
@@ -171,36 +137,28 @@ class MetadataDeltaTest {
     }
 
     private static NodeMetadata random(long version, Random random) {
-        List<ExternalInstance> external = new ArrayList<>();
+        List<Instance> instances = new ArrayList<>();
         for (String id : List.of("a", "b", "c", "d")) {
             if (random.nextInt(4) > 0) {
-                external.add(new ExternalInstance(
-                        external(id).instance(), ExternalState.BESIDE, 1 + random.nextInt(2), random.nextInt(5) == 0));
+                instances.add(instance(id).withVersion(String.valueOf(random.nextInt(2))));
             }
         }
-        List<Instance> own =
-                random.nextBoolean() ? List.of() : List.of(external("own").instance());
-        List<SiteLink> links = new ArrayList<>();
-        for (String site : List.of("ap", "us")) {
-            if (random.nextBoolean()) {
-                links.add(new SiteLink(
-                        "eu", site, random.nextInt(2), SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, ""));
-            }
-        }
-        return new NodeMetadata(version, LABELS, own, external, links);
+        List<NodeProblem> problems = Stream.of(ProblemKind.TCP_BLOCKED, ProblemKind.BRIDGE_OPEN)
+                .filter(any -> random.nextBoolean())
+                .map(it -> new NodeProblem(it, "detail " + random.nextInt(2)))
+                .toList();
+        return new NodeMetadata(version, LABELS, instances, problems);
     }
 
     private static NodeMetadata version(long version, String... ids) {
         return new NodeMetadata(
                 version,
                 LABELS,
-                List.of(),
-                Arrays.stream(ids).map(MetadataDeltaTest::external).toList(),
-                List.of());
+                Arrays.stream(ids).map(MetadataDeltaTest::instance).toList());
     }
 
-    private static ExternalInstance external(String id) {
-        return new ExternalInstance(Instance.of("DB", id, "10.9.0.1", 5432), ExternalState.ELSEWHERE, 1, false);
+    private static Instance instance(String id) {
+        return Instance.of("DB", id, "10.9.0.1", 5432);
     }
 
     private static Rumor.Metadata whole(NodeMetadata metadata) {

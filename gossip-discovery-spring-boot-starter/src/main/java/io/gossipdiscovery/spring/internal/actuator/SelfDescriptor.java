@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param isolatedSince when all peers stopped replying, or null if the node is not isolated
  * @param lastReply when another node last replied
  * @param unreached whether other nodes cannot reach the advertised address
- * @param unreachableInstances local instances to which callers could not connect
+ * @param unreachableInstances this application's instances to which callers could not connect
  * @param rejections senders whose packets this node dropped
  */
 public record SelfDescriptor(

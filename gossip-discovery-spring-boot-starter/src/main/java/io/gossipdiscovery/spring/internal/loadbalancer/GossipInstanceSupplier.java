@@ -34,7 +34,7 @@ import reactor.core.publisher.Mono;
 /**
  * Replaces the discovery-based supplier at the base of Spring's predefined supplier chains. It updates the
  * {@link ServiceBalancer}, and supplies the preferred instances that are not ejected. Unlike a {@link DiscoveryClient},
- * it can therefore supply the fallback or a standby site when the registered instances refuse connections. Thread-safe.
+ * it can therefore supply the fallback when the registered instances refuse connections. Thread-safe.
  */
 final class GossipInstanceSupplier implements ServiceInstanceListSupplier {
 
@@ -74,7 +74,7 @@ final class GossipInstanceSupplier implements ServiceInstanceListSupplier {
                     if (found.isEmpty() || found.get(0) instanceof GossipServiceInstance) {
                         service.useGossip(node.catalog());
                     } else {
-                        service.useFixed(found, node.catalog());
+                        service.useFixed(found);
                     }
                 })));
     }

@@ -8,7 +8,6 @@
  *   <li>{@code CallReporter} records the start and the outcome of each call.
  *   <li>{@code BalancerNodeAdapter} logs events such as ejections, and lets the node confirm connection failures with
  *       port checks, to which {@code ConnectionCheck} adds a TLS handshake.
- *   <li>{@code FailoverHeader} keeps calls from looping between sites.
  * </ul>
  */
 @NullMarked

@@ -15,12 +15,12 @@ public final class FallbackTemplate {
     private static final Pattern WITHOUT_PATH = Pattern.compile("https?://[^/?#@]+(?<!:0)/?");
 
     /**
-     * The names that have a fallback: one DNS label that selects no site. A gateway may take the
+     * The names that have a fallback: one DNS label. A gateway may take the
      * name from a request, which must not be able to choose an arbitrary host. On Google Cloud and
      * AWS, {@code metadata} and {@code instance-data} resolve to the machine's metadata server.
      */
     private static final Pattern SERVICE =
-            Pattern.compile("(?!(localhost|metadata|instance-data)$|.*--)[a-z][a-z0-9-]{0,62}(?<!-)");
+            Pattern.compile("(?!(localhost|metadata|instance-data)$)[a-z][a-z0-9-]{0,62}(?<!-)");
 
     private FallbackTemplate() {}
 

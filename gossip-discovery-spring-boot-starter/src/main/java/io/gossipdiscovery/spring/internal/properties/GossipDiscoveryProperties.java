@@ -223,7 +223,7 @@ public record GossipDiscoveryProperties(
      * The starter's optional load balancer.
      *
      * @param enabled Whether the starter's load balancer replaces Spring's round robin. It adds outlier detection,
-     *     ejection, the fallback, failover between sites, and the counts of calls. The other load-balancer properties
+     *     ejection, the fallback, and the counts of calls. The other load-balancer properties
      *     need it.
      * @param ejectionTime Longest time for which the load balancer ignores an instance to which it
      *     cannot connect. The instance returns earlier as soon as a check connects. 0 turns this

@@ -3,17 +3,12 @@ package io.gossipdiscovery.spring.internal.actuator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.catalog.ExternalInstances;
-import io.gossipdiscovery.model.ExternalState;
-import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,8 +33,7 @@ class MetricsDocsTest {
     private static final String TABLE = "| metric | labels | meaning |\n|---|---|---|\n";
 
     /** Labels whose values depend on the application. */
-    private static final Set<String> OWN_LABELS =
-            Set.of("gossip_application", "gossip_cluster", "gossip_service", "gossip_site");
+    private static final Set<String> OWN_LABELS = Set.of("gossip_application", "gossip_cluster", "gossip_service");
 
     /** Labels that Prometheus adds. */
     private static final Set<String> TARGET_LABELS = Set.of("job", "instance", "namespace");
@@ -58,16 +52,11 @@ class MetricsDocsTest {
         GossipNode node = shop.getBean(GossipNode.class);
         await().atMost(LIMIT)
                 .until(() -> !node.discovery().select("shop").entries().isEmpty());
-        ExternalInstances external = node.discovery().externalInstances();
-        external.announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.now(), LIMIT, ""));
-        external.register(
-                Instance.of("shop", "shop-1", "10.9.0.1", 80).withRemote(new Instance.Remote("us", true, true, 0)),
-                ExternalState.ELSEWHERE);
         Applications.call(shop, "shop");
 
         await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(MetersTest.get(shop, "prometheus"))
-                        .contains("gossip_failover", "gossip_calls_total"));
+                .untilAsserted(
+                        () -> assertThat(MetersTest.get(shop, "prometheus")).contains("gossip_calls_total"));
         scraped = MetersTest.get(shop, "prometheus")
                 .lines()
                 .filter(line -> line.contains("gossip_"))

@@ -37,7 +37,6 @@ class ServiceStateTest {
                 null,
                 null,
                 null,
-                null,
                 null);
     }
 }

@@ -3,18 +3,13 @@ package io.gossipdiscovery.spring.internal.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.catalog.Target;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.node.GossipNode;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -54,25 +49,6 @@ class DiscoveryAloneTest {
                     .containsOnly(port);
         }
         assertThat(log.getAll().lines()).noneMatch(it -> it.matches("(?i).*WARN.*cache.*"));
-    }
-
-    @Test
-    void aStandbySiteIsCalledOnlyByNameAndTheLogSaysSoOnce(CapturedOutput log) {
-        ConfigurableApplicationContext shop = applications.start("shop");
-        GossipDiscovery node = shop.getBean(GossipNode.class).discovery();
-        node.externalInstances()
-                .announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, ""));
-        node.externalInstances()
-                .register(
-                        Instance.of("stock", "far", "127.0.0.1", Applications.port(shop))
-                                .withRemote(new Instance.Remote("us", true, true, 0)),
-                        ExternalState.ELSEWHERE);
-        await().until(() -> !node.catalog().remote("stock").isEmpty());
-
-        assertThatException().isThrownBy(() -> Applications.call(shop, "stock"));
-        assertThatException().isThrownBy(() -> Applications.call(shop, "stock"));
-        assertThat(Applications.call(shop, "stock--us")).isEqualTo(Applications.port(shop));
-        await().untilAsserted(() -> assertThat(log).containsOnlyOnce("has a standby site"));
     }
 
     @Test

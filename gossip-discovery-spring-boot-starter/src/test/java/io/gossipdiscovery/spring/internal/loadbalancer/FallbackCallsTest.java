@@ -10,11 +10,9 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.internal.calls.balancer.CandidateSubset;
 import io.gossipdiscovery.internal.node.NodeDiagnostics;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.ProblemKind;
-import io.gossipdiscovery.model.SiteLink;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
@@ -23,7 +21,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
@@ -196,18 +193,6 @@ class FallbackCallsTest {
         await().atMost(LIMIT)
                 .until(() -> !balancer.snapshot(System.nanoTime()).ejections().isEmpty());
         assertThat(call(withClosedFallback)).isEqualTo("pod");
-    }
-
-    @Test
-    void anotherSiteComesBeforeTheFallback() {
-        GossipDiscovery node = node(caller);
-        node.externalInstances()
-                .announce(new SiteLink("eu", "us", 0, SiteLink.State.LINKED, Instant.EPOCH, Duration.ZERO, ""));
-        node.externalInstances()
-                .register(instance.withRemote(new Instance.Remote("us", true, true, 0)), ExternalState.ELSEWHERE);
-        await().atMost(LIMIT).until(() -> !node.select(service).instances().isEmpty());
-
-        assertThat(Stream.generate(() -> call(caller)).limit(20)).containsOnly("pod");
     }
 
     @Test

@@ -24,11 +24,11 @@ class FallbackTest {
     void anUnconfirmedInstanceRestrictsTheFallbackUntilItLeavesTheCatalog() {
         for (Instance restricted : List.of(POD.withStatus(InstanceStatus.OUT_OF_SERVICE), POD.withId("canary"))) {
             Fallback fallback = fallback(NAME);
-            fallback.see(List.of(unconfirmed(POD.withId("other")), unconfirmed(restricted)), List.of());
+            fallback.see(List.of(unconfirmed(POD.withId("other")), unconfirmed(restricted)));
             assertThat(fallback.restriction()).isPresent();
 
             remembered = Optional.of(restricted);
-            fallback.see(List.of(), List.of());
+            fallback.see(List.of());
             assertThat(fallback.restriction()).isEmpty();
         }
     }
@@ -38,9 +38,9 @@ class FallbackTest {
     void aServiceThatHadTlsGetsOnlyASecureFallback(boolean isSecure) {
         Fallback fallback = fallback(NAME.withSecure(isSecure));
         remembered = Optional.of(POD.withSecure(true));
-        fallback.see(List.of(), List.of());
+        fallback.see(List.of());
         remembered = Optional.empty(); // the node's history is limited
-        fallback.see(List.of(), List.of());
+        fallback.see(List.of());
 
         assertThat(fallback.restriction().orElse("none")).startsWith(isSecure ? "none" : "pod uses TLS");
     }
@@ -51,6 +51,6 @@ class FallbackTest {
 
     private static CatalogEntry unconfirmed(Instance instance) {
         NodeId node = new NodeId(Address.of(instance.host(), 7946), 1);
-        return new CatalogEntry(node, instance, InstanceState.DEAD, false, true, Optional.empty());
+        return new CatalogEntry(node, instance, InstanceState.DEAD, false, true);
     }
 }

@@ -47,9 +47,6 @@ class ProviderController {
             RestClientBuilderConfigurer configurer) {
         this.hostName = environment.getProperty("HOSTNAME", "unknown");
         this.status = status;
-        if ("bad".equals(environment.getProperty("spring.application.version"))) {
-            workStatus = 500;
-        }
         this.events = events;
         String url = environment.getProperty("upstream.url");
         RestClient.Builder builder = environment.getProperty("upstream.balanced", Boolean.class, false)

@@ -12,7 +12,6 @@ import com.google.gson.JsonParser;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.answers.PrometheusTargets;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.processes.ChildProcess;
@@ -251,10 +250,9 @@ class ConsulClientsTest {
                 Instance.of("cart", "down", "::1", 80).withSecure(true).withStatus(InstanceStatus.DOWN),
                 Instance.of("basket", "same-port", "::1", 80),
                 Instance.of("job", "no-port", FIRST, 0));
-        shop.node.externalInstances().register(Instance.of("db", "db", FIRST, 5432), ExternalState.BESIDE);
-        shop.node
-                .externalInstances()
-                .register(Instance.of("old", "old", SECOND, 80).withMetadata(actuator), ExternalState.ELSEWHERE);
+        shop.start(
+                Instance.of("db", "db", FIRST, 5432).withMetadata(Map.of("management.port", "-1")),
+                Instance.of("old", "old", SECOND, 80).withMetadata(actuator));
         RunningNode crashed = shop.start(Instance.of("ledger", "crashed", "127.0.0.1", 70));
         crashed.close();
         await().atMost(Shop.LIMIT).until(() -> shop.node.catalog().all("ledger").isEmpty());

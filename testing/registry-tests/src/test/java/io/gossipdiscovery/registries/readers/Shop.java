@@ -11,7 +11,6 @@ import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -52,8 +51,7 @@ final class Shop implements AutoCloseable {
             BridgeConfig.create()
                     .withPort(Api.CONSUL, "0")
                     .withPort(Api.DNS, "0")
-                    .withPort(Api.PROMETHEUS, "0"),
-            Map::of);
+                    .withPort(Api.PROMETHEUS, "0"));
     private final List<RunningNode> nodes = new ArrayList<>(List.of(node));
     private final Map<String, HttpServer> servers = new HashMap<>();
 
@@ -132,7 +130,7 @@ final class Shop implements AutoCloseable {
     /** Registers 200 instances, and returns their hosts. */
     Set<String> registerMany() {
         for (int i = 1; i <= 200; i++) {
-            node.externalInstances().register(serve("127.0.1." + i).withId("i" + i), ExternalState.ELSEWHERE);
+            node.register(serve("127.0.1." + i).withId("i" + i));
         }
         await().atMost(LIMIT).until(() -> node.select("orders").instances().size() == 200);
         return Set.copyOf(servers.keySet());

@@ -41,8 +41,7 @@ public final class BridgeConfig {
         @Nullable
         Path privateKey;
 
-        @Nullable
-        String datacenter;
+        String datacenter = "dc1";
 
         String domain = "consul";
 
@@ -79,7 +78,7 @@ public final class BridgeConfig {
     public BridgeConfig withPort(Api api, String address) {
         Map<Api, InetSocketAddress> ports = new EnumMap<>(Api.class);
         ports.putAll(values.ports);
-        ports.put(api, ListenAddress.parse(api.toString(), address, api == Api.DNS ? 8600 : 8500));
+        ports.put(api, ListenAddress.parse(api, address));
         return with(it -> it.ports = Collections.unmodifiableMap(ports));
     }
 
@@ -116,9 +115,7 @@ public final class BridgeConfig {
     }
 
     /**
-     * Sets this cluster's datacenter name in Consul's API and in DNS. The default is the cluster's
-     * site name, or {@code dc1} if it has none. The site name is always accepted in queries as
-     * well.
+     * Sets this cluster's datacenter name in Consul's API and in DNS. The default is {@code dc1}.
      */
     public BridgeConfig withDatacenter(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
@@ -164,14 +161,9 @@ public final class BridgeConfig {
         return Optional.ofNullable(values.privateKey);
     }
 
-    /** Returns the configured datacenter name in lower case, or {@code dc1} if none is set. */
+    /** Returns the datacenter name in lower case. */
     public String datacenter() {
-        return values.datacenter == null ? "dc1" : values.datacenter;
-    }
-
-    /** Returns whether {@link #withDatacenter} has set a name. */
-    public boolean hasDatacenter() {
-        return values.datacenter != null;
+        return values.datacenter;
     }
 
     /** Returns the DNS domain in lower case, without a trailing dot. */

@@ -5,8 +5,8 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 
-/** Parses the settings that say where a server listens. */
-public final class ListenAddress {
+/** Parses the options that say where an API listens. */
+final class ListenAddress {
 
     private ListenAddress() {}
 
@@ -16,7 +16,7 @@ public final class ListenAddress {
      *
      * @throws IllegalArgumentException if the text has neither form
      */
-    public static InetSocketAddress parse(String setting, String text, int usualPort) {
+    static InetSocketAddress parse(Api api, String text) {
         String address = text.strip();
         try {
             if (address.matches("\\d+")) {
@@ -32,6 +32,6 @@ public final class ListenAddress {
         }
         throw new IllegalArgumentException(
                 "--%s is '%s'. Write a port such as %d for this machine only, or an address of this machine and a port such as 0.0.0.0:%3$d."
-                        .formatted(setting, address, usualPort));
+                        .formatted(api, address, api == Api.DNS ? 8600 : 8500));
     }
 }

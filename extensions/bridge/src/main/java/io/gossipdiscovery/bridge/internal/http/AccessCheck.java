@@ -17,12 +17,6 @@ public final class AccessCheck {
     /** The check for a loopback port that requires no token. */
     public static final AccessCheck THIS_MACHINE = new AccessCheck(null, true);
 
-    /**
-     * The check for the port that other sites poll. It requires no token, because the request
-     * handler authenticates each poll by decrypting its body with the link's key.
-     */
-    public static final AccessCheck KEY_IN_BODY = new AccessCheck(null, false);
-
     private final @Nullable Tokens tokens;
     private final boolean checksHost;
 
@@ -40,8 +34,7 @@ public final class AccessCheck {
      * share of the limits is counted. Clients with the same token are one tenant. Without tokens,
      * each IP address is one.
      *
-     * <p>Returns null for health checks and for polls from other sites. A poll is authenticated
-     * later, when its body is decrypted.
+     * <p>Returns null for health checks, which need no token.
      *
      * @throws HttpStatusException if the client is not allowed to use the port
      */
@@ -62,7 +55,7 @@ public final class AccessCheck {
                     403, "Call this port as localhost or by its IP address, or give the bridge a token file.");
         }
         if (tokens == null) {
-            return this == KEY_IN_BODY ? null : Request.addressOf(request.connection());
+            return Request.addressOf(request.connection());
         }
         String tenant = tokens.find(token(request));
         if (tenant == null) {

@@ -6,7 +6,6 @@ import io.gossipdiscovery.bridge.internal.runtime.ThreadFailureGuard;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.model.Subscription;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -33,7 +32,6 @@ import io.netty.handler.stream.ChunkedStream;
 import io.netty.handler.stream.ChunkedWriteHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -89,7 +87,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
 
     private State state = State.IDLE;
     private @Nullable Request request;
-    private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
+    private int bodyBytes;
     private @Nullable Future<?> timeout;
     private @Nullable Future<Response> answer;
 
@@ -269,33 +267,32 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
             request = Request.of(head, channel);
         }
         if (part instanceof HttpContent content) {
-            if (body.size() + content.content().readableBytes() > MAX_BODY_BYTES) {
+            bodyBytes += content.content().readableBytes();
+            if (bodyBytes > MAX_BODY_BYTES) {
                 throw new HttpStatusException(413, "The body has more than " + MAX_BODY_BYTES + " bytes.");
             }
-            body.writeBytes(ByteBufUtil.getBytes(content.content()));
         }
         if (part instanceof LastHttpContent && request != null) {
             Request complete = request;
-            byte[] bytes = body.toByteArray();
             request = null;
-            body = new ByteArrayOutputStream(0);
+            bodyBytes = 0;
             state = State.ANSWERING;
 
             // The request is complete, so cancel its read timeout. The handler decides how long the
             // response may take.
             cancelTimeout();
-            answer(complete, bytes);
+            answer(complete);
         }
     }
 
-    private void answer(Request complete, byte[] bytes) {
+    private void answer(Request complete) {
         boolean isKept = HttpUtil.isKeepAlive(complete.head());
         try {
             String client = accessCheck.admit(complete);
             if (client != null) {
                 attributeTo(client);
             }
-            enqueue(() -> handle(complete.with(bytes, this::enqueue), isKept));
+            enqueue(() -> handle(complete.withExecutor(this::enqueue), isKept));
         } catch (HttpStatusException refusal) {
             attributeTo(null);
             enqueue(() -> send(refusal.response(), isKept));
@@ -306,7 +303,6 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
         CompletableFuture<Response> response;
         try {
             response = handler.handle(admitted);
-            admitted.identifiedTenant().ifPresent(this::attributeTo);
         } catch (RuntimeException e) {
             response = CompletableFuture.failedFuture(e);
         }

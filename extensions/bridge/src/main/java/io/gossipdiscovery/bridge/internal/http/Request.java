@@ -3,20 +3,18 @@ package io.gossipdiscovery.bridge.internal.http;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.QueryStringDecoder;
-import io.netty.util.AttributeKey;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fully received HTTP request.
+ * A fully received HTTP request. Its body is discarded, because the bridge is read-only.
  *
  * @param path the decoded segments of the path, without empty ones
  * @param query the decoded parameters. Never log them, because they may contain a token
@@ -25,14 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param connection the channel on which the request arrived
  */
 public record Request(
-        HttpRequest head,
-        List<String> path,
-        Map<String, List<String>> query,
-        byte[] body,
-        Executor executor,
-        Channel connection) {
-
-    private static final AttributeKey<String> IDENTIFIED = AttributeKey.valueOf(Request.class, "tenant");
+        HttpRequest head, List<String> path, Map<String, List<String>> query, Executor executor, Channel connection) {
 
     private static final Pattern HEALTH_PATH = Pattern.compile("health(/liveness|/readiness)?");
 
@@ -43,7 +34,7 @@ public record Request(
     private static final int MAX_PARAMETERS = 128;
 
     /**
-     * Parses the URL of a request. The result has an empty body.
+     * Parses the URL of a request.
      *
      * @throws HttpStatusException if the URL is malformed or has too many parts
      */
@@ -60,14 +51,14 @@ public record Request(
             if (path.size() > MAX_SEGMENTS) {
                 throw new HttpStatusException(400, "The path has more than " + MAX_SEGMENTS + " segments.");
             }
-            return new Request(head, path, uri.parameters(), new byte[0], Runnable::run, connection);
+            return new Request(head, path, uri.parameters(), Runnable::run, connection);
         } catch (IllegalArgumentException e) {
             throw new HttpStatusException(400, "The URL has a % without two hexadecimal digits.");
         }
     }
 
-    public Request with(byte[] body, Executor executor) {
-        return new Request(head, path, query, body, executor, connection);
+    Request withExecutor(Executor executor) {
+        return new Request(head, path, query, executor, connection);
     }
 
     /** Returns the IP address of a connection's client. */
@@ -75,18 +66,6 @@ public record Request(
         return connection.remoteAddress() instanceof InetSocketAddress it
                 ? NetUtil.toAddressString(it.getAddress())
                 : "local";
-    }
-
-    /**
-     * Tells the server which client this connection belongs to. It is called by handlers that
-     * authenticate the client from the request body.
-     */
-    public void identifyTenant(String name) {
-        connection.attr(IDENTIFIED).set(name);
-    }
-
-    Optional<String> identifiedTenant() {
-        return Optional.ofNullable(connection.attr(IDENTIFIED).getAndSet(null));
     }
 
     /**

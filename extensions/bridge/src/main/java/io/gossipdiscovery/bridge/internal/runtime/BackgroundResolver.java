@@ -4,31 +4,22 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.util.ArrayDeque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Queue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Runs blocking DNS lookups on daemon threads, which exist only while there is work. Each tenant
- * gets only a share of the threads, so that its hanging lookups do not delay the others.
- * Thread-safe.
+ * Runs blocking DNS lookups on daemon threads, which exist only while there is work. Thread-safe.
  */
 public final class BackgroundResolver implements DnsCache.Resolver, AutoCloseable {
 
     /** Maximum number of lookups at a time. Further ones wait. */
     private static final int MAX_THREADS = 16;
 
-    /** Maximum number of lookups at a time for one tenant. */
-    private static final int MAX_PER_TENANT = 4;
-
-    /** Maximum number of waiting lookups of one tenant. Further ones fail. */
+    /** Maximum number of waiting lookups. Further ones fail. */
     private static final int MAX_WAITING = DnsCache.MAX_NAMES;
 
     /** Finds the addresses of a name. May block. */
@@ -37,12 +28,6 @@ public final class BackgroundResolver implements DnsCache.Resolver, AutoCloseabl
         List<InetAddress> find(String name) throws UnknownHostException;
     }
 
-    private static final class TenantQueue {
-        final Queue<Runnable> waiting = new ArrayDeque<>();
-        int workers;
-    }
-
-    private final Map<String, TenantQueue> queues = new HashMap<>();
     private final Lookup lookup;
     private final ThreadPoolExecutor threads;
 
@@ -53,9 +38,8 @@ public final class BackgroundResolver implements DnsCache.Resolver, AutoCloseabl
                 MAX_THREADS,
                 5,
                 TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                new DefaultThreadFactory(threadName, true),
-                new ThreadPoolExecutor.DiscardPolicy());
+                new LinkedBlockingQueue<>(MAX_WAITING),
+                new DefaultThreadFactory(threadName, true));
         threads.allowCoreThreadTimeOut(true);
     }
 
@@ -67,16 +51,11 @@ public final class BackgroundResolver implements DnsCache.Resolver, AutoCloseabl
     }
 
     @Override
-    public synchronized void lookUp(String tenant, String host, Consumer<List<InetAddress>> listener) {
-        TenantQueue queue = queues.computeIfAbsent(tenant, any -> new TenantQueue());
-        if (queue.waiting.size() >= MAX_WAITING) {
+    public void lookUp(String host, Consumer<List<InetAddress>> listener) {
+        try {
+            threads.execute(ThreadFailureGuard.task(() -> listener.accept(find(host))));
+        } catch (RejectedExecutionException e) {
             listener.accept(List.of());
-            return;
-        }
-        queue.waiting.add(ThreadFailureGuard.task(() -> listener.accept(find(host))));
-        if (queue.workers < MAX_PER_TENANT) {
-            queue.workers++;
-            threads.execute(() -> work(tenant, queue));
         }
     }
 
@@ -86,20 +65,6 @@ public final class BackgroundResolver implements DnsCache.Resolver, AutoCloseabl
         } catch (UnknownHostException | RuntimeException e) {
             return List.of();
         }
-    }
-
-    private void work(String tenant, TenantQueue queue) {
-        Runnable task;
-        while (!threads.isShutdown() && (task = next(tenant, queue)) != null) {
-            task.run();
-        }
-    }
-
-    private synchronized @Nullable Runnable next(String tenant, TenantQueue queue) {
-        if (queue.waiting.isEmpty() && --queue.workers == 0) {
-            queues.remove(tenant);
-        }
-        return queue.waiting.poll();
     }
 
     @Override

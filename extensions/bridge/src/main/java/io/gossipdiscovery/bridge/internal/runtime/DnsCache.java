@@ -28,10 +28,9 @@ public final class DnsCache {
         /**
          * Starts a lookup.
          *
-         * @param tenant the site that named the host, and that waits if the lookup hangs
          * @param listener gets the addresses on any thread, or an empty list if the lookup fails
          */
-        void lookUp(String tenant, String host, Consumer<List<InetAddress>> listener);
+        void lookUp(String host, Consumer<List<InetAddress>> listener);
     }
 
     private final Map<String, Name> names = new LruMap<>(MAX_NAMES);
@@ -40,13 +39,11 @@ public final class DnsCache {
 
     private final class Name {
         volatile List<InetAddress> addresses = List.of();
-        volatile boolean hasFailed;
         volatile boolean isAsking;
         long askedNanos;
 
         void found(List<InetAddress> all) {
-            hasFailed = all.isEmpty();
-            if (!hasFailed) {
+            if (!all.isEmpty()) {
                 List<InetAddress> next = new ArrayList<>(all);
                 int place = addresses.isEmpty() ? -1 : next.indexOf(addresses.get(0));
                 Collections.swap(next, 0, Math.max(place, 0));
@@ -69,10 +66,8 @@ public final class DnsCache {
     /**
      * Returns the known addresses of a host name or IP address, and starts a lookup if one is due.
      * The first address stays first for as long as the name has it, even if DNS rotates them.
-     *
-     * @param tenant see {@link Resolver#lookUp}
      */
-    public List<InetAddress> get(String host, String tenant, long nowNanos) {
+    public List<InetAddress> get(String host, long nowNanos) {
         InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
         if (literal != null) {
             return List.of(literal);
@@ -82,7 +77,7 @@ public final class DnsCache {
         if (isNew || !name.isAsking && nowNanos - name.askedNanos >= refreshNanos) {
             name.isAsking = true;
             name.askedNanos = nowNanos;
-            resolver.lookUp(tenant, host, name::found);
+            resolver.lookUp(host, name::found);
         }
         return name.addresses;
     }
@@ -90,12 +85,6 @@ public final class DnsCache {
     /** Returns whether a lookup of the name has been started. */
     public boolean contains(String host) {
         return names.containsKey(host);
-    }
-
-    /** Returns whether the latest lookup of the name has failed. */
-    public boolean hasFailed(String host) {
-        Name name = names.get(host);
-        return name != null && name.hasFailed;
     }
 
     /** Forgets all other names, so that one which returns does not get its former addresses. */

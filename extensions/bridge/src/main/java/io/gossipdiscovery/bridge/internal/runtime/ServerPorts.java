@@ -46,13 +46,9 @@ public final class ServerPorts {
         return thread;
     }
 
-    /**
-     * Returns the open channels of a {@linkplain #newLoop loop}. Unlike the other methods, it must
-     * run on that loop.
-     */
-    public static List<Channel> channelsOf(EventLoop loop) {
+    private static List<Channel> channelsOf(SingleThreadEventLoop loop) {
         List<Channel> channels = new ArrayList<>();
-        ((SingleThreadEventLoop) loop).registeredChannelsIterator().forEachRemaining(channels::add);
+        loop.registeredChannelsIterator().forEachRemaining(channels::add);
         return channels;
     }
 
@@ -64,7 +60,7 @@ public final class ServerPorts {
 
     /** Begins to listen by TCP. */
     @SuppressWarnings("deprecation") // Netty 4.1 lacks the new name of the option
-    public static ChannelFuture bind(InetSocketAddress address, EventLoop loop, Consumer<Channel> accepted) {
+    private static ChannelFuture bind(InetSocketAddress address, EventLoop loop, Consumer<Channel> accepted) {
         ServerBootstrap server = new ServerBootstrap()
                 .group(loop)
                 .channel(NioServerSocketChannel.class)
@@ -87,20 +83,10 @@ public final class ServerPorts {
      * @throws IllegalArgumentException if the socket cannot be bound
      */
     public static InetSocketAddress await(Api api, InetSocketAddress address, ChannelFuture bind) {
-        return await("The bridge", api.toString(), address, bind);
-    }
-
-    /**
-     * Waits for a bind operation to complete, and returns the bound address.
-     *
-     * @param server the name of the server for the error message, such as "The bridge"
-     * @param setting the setting that the error message tells the user to change
-     */
-    public static InetSocketAddress await(
-            String server, String setting, InetSocketAddress address, ChannelFuture bind) {
         if (!bind.awaitUninterruptibly().isSuccess()) {
-            throw new IllegalArgumentException("%s cannot listen at %s: %s. Set --%s to a free port of this machine."
-                    .formatted(server, text(address), bind.cause().getMessage(), setting));
+            throw new IllegalArgumentException(
+                    "The bridge cannot listen at %s: %s. Set --%s to a free port of this machine."
+                            .formatted(text(address), bind.cause().getMessage(), api));
         }
         int port = ((InetSocketAddress) bind.channel().localAddress()).getPort();
         return new InetSocketAddress(address.getAddress(), port);

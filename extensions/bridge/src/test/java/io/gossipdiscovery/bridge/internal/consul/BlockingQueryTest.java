@@ -14,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -115,7 +114,7 @@ class BlockingQueryTest {
 
     @Test
     void theIndexGrowsWhenAServiceEndsAndWhenItReturns() throws Exception {
-        assertWakes(ORDERS, () -> bridge.node.externalInstances().release(FIRST.key()));
+        assertWakes(ORDERS, () -> bridge.node.deregister(FIRST));
         assertWakes(ORDERS, () -> bridge.register(FIRST));
     }
 
@@ -141,11 +140,11 @@ class BlockingQueryTest {
         long now = 4_000_000_000_000L; // in the year 2096
         SnapshotCache one = new SnapshotCache(now, 1);
         SnapshotCache other = new SnapshotCache(now, 2);
-        one.update(bridge.node.catalog(), Optional.empty(), now);
-        other.update(bridge.node.catalog(), Optional.empty(), now);
+        one.update(bridge.node.catalog(), now);
+        other.update(bridge.node.catalog(), now);
         long index = one.get("orders").index;
         bridge.register(FIRST.withPort(81));
-        one.update(bridge.node.catalog(), Optional.empty(), now - 60_000);
+        one.update(bridge.node.catalog(), now - 60_000);
 
         assertThat(other.get("orders").index).isNotEqualTo(index);
         assertThat(one.get("orders").index).isGreaterThan(index).isLessThan(1L << 53);

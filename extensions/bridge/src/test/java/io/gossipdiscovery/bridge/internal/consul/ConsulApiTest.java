@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
+import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -152,6 +154,24 @@ class ConsulApiTest {
 
         assertThat(response.statusCode()).isEqualTo(status);
         assertThat(response.body()).contains(word).hasLineCount(1);
+    }
+
+    @Test
+    void theBridgeHasOneDatacenterWhoseNameCanBeSet() {
+        assertThat(get("catalog/datacenters")).hasToString("[\"dc1\"]");
+
+        try (ServedNode paris = new ServedNode()) {
+            BridgeConfig config = BridgeConfig.create().withDatacenter("Paris");
+            BridgeContext context =
+                    new BridgeContext(paris.node, config, paris.context.loop(), paris.context.counters());
+            paris.serve(new ConsulApi(context, () -> true));
+            paris.register(Instance.of("orders", "a", "127.0.0.2", 80));
+
+            assertThat(paris.get("/v1/catalog/datacenters").body()).isEqualTo("[\"paris\"]");
+            assertThat(paris.get("/v1/health/service/orders?dc=paris").body()).contains("\"Datacenter\":\"paris\"");
+            assertThat(paris.get("/v1/health/service/orders?dc=dc1").statusCode())
+                    .isEqualTo(500);
+        }
     }
 
     @Test

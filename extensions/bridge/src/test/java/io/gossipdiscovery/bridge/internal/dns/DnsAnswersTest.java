@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.bridge.internal.dns.DnsAnswers.Transport;
 import io.gossipdiscovery.bridge.internal.runtime.BackgroundResolver;
-import io.gossipdiscovery.bridge.internal.runtime.Nodes;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
+import io.gossipdiscovery.bridge.internal.runtime.Waiting;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import java.io.IOException;
@@ -90,6 +90,7 @@ class DnsAnswersTest {
         "orders.service.consul, AAAA, NOERROR, ''",
         "orders.service.consul, TXT, NOERROR, ''",
         "dc1.consul, A, NOERROR, ''",
+        "orders.service.dc2.consul, A, NXDOMAIN, ''",
         "service.consul, A, NOERROR, ''",
         "addr.dc1.consul, A, NOERROR, ''",
         "_tcp.service.consul, A, NOERROR, ''",
@@ -175,7 +176,7 @@ class DnsAnswersTest {
     }
 
     private static List<String> awaitAddresses(DnsAnswers from, byte[] query) {
-        Message answer = Nodes.await()
+        Message answer = Waiting.await()
                 .until(() -> new Message(from.answer(query, Transport.UDP)), it -> it.getRcode() == Rcode.NOERROR);
         return data(answer, Section.ANSWER);
     }

@@ -52,7 +52,6 @@ class HttpConnectionTest {
 
         assertThat(handled.get(0).path()).containsExactly("a/b", "c+d");
         assertThat(handled.get(0).parameter("x")).isEqualTo("1;2");
-        assertThat(handled.get(0).body()).asString().isEqualTo("hi");
         assertThat(client.isOpen()).isTrue();
     }
 
@@ -155,20 +154,6 @@ class HttpConnectionTest {
     }
 
     @Test
-    void atThePortOfLinksOnlyAnAcceptedPostEndsBeingAStranger() {
-        gate = AccessCheck.KEY_IN_BODY;
-        EmbeddedChannel client = connect();
-        send(client, "POST /a HTTP/1.1\r\n\r\n");
-
-        for (int i = 0; i < 10; i++) {
-            send(connect(), GET);
-            send(connect(), "POST /refused HTTP/1.1\r\n\r\n");
-        }
-
-        assertThat(client.isOpen()).isTrue();
-    }
-
-    @Test
     void unreadAnswersHaveALimitOfBytesAndOfTime() {
         List<EmbeddedChannel> deaf = List.of(connectWithoutReading(), connectWithoutReading());
         deaf.forEach(it -> send(it, GET));
@@ -226,12 +211,6 @@ class HttpConnectionTest {
     }
 
     private CompletableFuture<Response> handle(Request request) {
-        if (request.path().contains("refused")) {
-            throw new HttpStatusException(403, "No key.");
-        }
-        if (gate == AccessCheck.KEY_IN_BODY && request.method().equals("POST")) {
-            request.identifyTenant("link-us");
-        }
         handled.add(request);
         return request.path().contains("later")
                 ? later

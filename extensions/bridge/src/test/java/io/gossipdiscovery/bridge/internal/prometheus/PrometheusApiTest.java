@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 import io.gossipdiscovery.bridge.internal.http.Response;
-import io.gossipdiscovery.bridge.internal.runtime.Nodes;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
+import io.gossipdiscovery.bridge.internal.runtime.Waiting;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.answers.MonitoredInstance;
 import io.gossipdiscovery.model.Instance;
@@ -35,9 +35,9 @@ class PrometheusApiTest {
     }
 
     @Test
-    void anExternalInstanceIsATargetOnlyIfItNamesThePortOfItsMetrics() {
+    void anInstanceOfAnyStatusIsATargetUnlessItHasNoManagementPort() {
         bridge.register(
-                Instance.of("db", "db", "127.0.0.2", 5432),
+                Instance.of("db", "db", "127.0.0.2", 5432).withMetadata(Map.of("management.port", "-1")),
                 Instance.of("old", "a", "::1", 80)
                         .withStatus(InstanceStatus.DOWN)
                         .withMetadata(Map.of("management.port", "81")));
@@ -60,7 +60,7 @@ class PrometheusApiTest {
         }
         bridge.await(() -> bridge.node.catalog().all("orders").isEmpty());
         // The end of an instance is recorded a moment after the catalog has changed.
-        Nodes.await()
+        Waiting.await()
                 .until(() -> !bridge.node.diagnostics().terminatedInstances().isEmpty());
         Instant later = Instant.now().plus(Duration.ofMinutes(16));
         assertThat(bridge.node.diagnostics().monitoredInstances(later))

@@ -27,29 +27,33 @@ class BackgroundResolverTest {
     }
 
     @Test
-    void namesThatHangDelayOnlyTheirOwnTenant() {
-        for (int i = 0; i < 100; i++) {
-            lookUp("us", "hanging-" + i);
+    void aNameThatHangsDoesNotDelayAnotherOne() {
+        CompletableFuture<List<InetAddress>> hanging = lookUp("hanging");
+
+        assertThat(lookUp("db")).succeedsWithin(LIMIT).isEqualTo(FOUND);
+        assertThat(hanging).isNotDone();
+    }
+
+    @Test
+    void aLookupFailsAtOnceIfTooManyAreWaiting() {
+        CompletableFuture<List<InetAddress>> last = lookUp("hanging");
+        for (int i = 0; i < DnsCache.MAX_NAMES + 100; i++) {
+            last = lookUp("hanging");
         }
-        CompletableFuture<List<InetAddress>> delayed = lookUp("us", "db");
 
-        assertThat(lookUp("eu", "db")).succeedsWithin(LIMIT).isEqualTo(FOUND);
-        assertThat(delayed).isNotDone();
-
-        endOfHanging.complete(null);
-        assertThat(delayed).succeedsWithin(LIMIT).isEqualTo(FOUND);
+        assertThat(last).isCompletedWithValue(List.of());
     }
 
     @Test
     void aFailedLookupFindsNoAddress() {
         endOfHanging.complete(null);
 
-        assertThat(lookUp("us", "unknown")).succeedsWithin(LIMIT).isEqualTo(List.of());
+        assertThat(lookUp("unknown")).succeedsWithin(LIMIT).isEqualTo(List.of());
     }
 
-    private CompletableFuture<List<InetAddress>> lookUp(String tenant, String host) {
+    private CompletableFuture<List<InetAddress>> lookUp(String host) {
         CompletableFuture<List<InetAddress>> result = new CompletableFuture<>();
-        resolver.lookUp(tenant, host, result::complete);
+        resolver.lookUp(host, result::complete);
         return result;
     }
 

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
-import static io.gossipdiscovery.bridge.internal.runtime.Nodes.await;
+import static io.gossipdiscovery.bridge.internal.runtime.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;

@@ -19,8 +19,7 @@ import org.junit.jupiter.api.Test;
 class DnsCacheTest {
 
     private final Queue<Consumer<List<InetAddress>>> pending = new ArrayDeque<>();
-    private final DnsCache cache =
-            new DnsCache((tenant, host, listener) -> pending.add(listener), Duration.ofSeconds(5));
+    private final DnsCache cache = new DnsCache((host, listener) -> pending.add(listener), Duration.ofSeconds(5));
 
     @Test
     void anAddressStaysUntilALookupFindsAnother() {
@@ -29,11 +28,9 @@ class DnsCacheTest {
         assertThat(get("db", 5)).containsExactly("10.0.0.2");
 
         answer();
-        assertThat(cache.hasFailed("db")).isTrue();
         assertThat(get("db", 10)).containsExactly("10.0.0.2");
 
         answer("10.0.0.3");
-        assertThat(cache.hasFailed("db")).isFalse();
         assertThat(get("db", 10)).containsExactly("10.0.0.3");
     }
 
@@ -80,7 +77,7 @@ class DnsCacheTest {
     }
 
     private List<String> get(String host, int second) {
-        return cache.get(host, "tenant", TimeUnit.SECONDS.toNanos(second)).stream()
+        return cache.get(host, TimeUnit.SECONDS.toNanos(second)).stream()
                 .map(InetAddress::getHostAddress)
                 .toList();
     }

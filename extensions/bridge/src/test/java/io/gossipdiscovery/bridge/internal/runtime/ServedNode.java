@@ -8,7 +8,6 @@ import io.gossipdiscovery.bridge.internal.http.HttpConnection;
 import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
 import io.netty.channel.EventLoopGroup;
@@ -18,6 +17,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -67,11 +67,9 @@ public final class ServedNode implements AutoCloseable {
 
     /** Returns when the catalog has the instances. */
     public void register(Instance... instances) {
+        node.replace(List.of(), List.of(instances));
         for (Instance instance : instances) {
-            node.externalInstances().register(instance, ExternalState.ELSEWHERE);
-        }
-        for (Instance instance : instances) {
-            await(() -> node.catalog().all(instance.qualifiedService()).stream()
+            await(() -> node.catalog().all(instance.service()).stream()
                     .anyMatch(it -> it.instance().equals(instance)));
         }
     }

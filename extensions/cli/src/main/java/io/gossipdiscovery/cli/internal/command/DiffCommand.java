@@ -25,7 +25,7 @@ final class DiffCommand extends ClusterCommand {
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Address second;
 
-    /** A member, instance or site whose status differs between two snapshots of the cluster. */
+    /** A member or instance whose status differs between two snapshots of the cluster. */
     record Difference(String what, String first, String second) {}
 
     @Override

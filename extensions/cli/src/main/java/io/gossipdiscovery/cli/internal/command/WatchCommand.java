@@ -13,7 +13,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParentCommand;
 
-@Command(name = "watch", description = "Prints each change of a node, instance or site, until you stop it with Ctrl+C.")
+@Command(name = "watch", description = "Prints each change of a node or instance, until you stop it with Ctrl+C.")
 final class WatchCommand implements Callable<Integer> {
     /**
      * An explicit time format, because {@code LocalTime.toString} omits the seconds if they are

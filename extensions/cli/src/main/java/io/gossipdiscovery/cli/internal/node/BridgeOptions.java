@@ -38,10 +38,7 @@ final class BridgeOptions {
     @Option(names = "--tls-key", paramLabel = "FILE", description = "Their private key (PEM, PKCS #8)")
     private String tlsKey = "";
 
-    @Option(
-            names = "--datacenter",
-            paramLabel = "NAME",
-            description = "Name in Consul's API and DNS. Default: the site, or dc1")
+    @Option(names = "--datacenter", paramLabel = "NAME", description = "Name in Consul's API and DNS. Default: dc1")
     private String datacenter = "";
 
     @Option(names = "--domain", paramLabel = "NAME", description = "End of the names in DNS. Default: consul")

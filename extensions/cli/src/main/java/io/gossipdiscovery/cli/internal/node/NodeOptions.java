@@ -10,11 +10,14 @@ import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeMetadata;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Option;
@@ -62,27 +65,29 @@ final class NodeOptions {
     /**
      * Starts a node. It joins in the background.
      *
+     * @param firstInstances returns the instances with which the node starts, given its address and its labels
      * @throws IllegalArgumentException if an option is wrong. The message names it
      */
-    RunningNode start(SharedOptions shared) {
+    RunningNode start(SharedOptions shared, BiFunction<Address, Map<String, String>, List<Instance>> firstInstances) {
         // Set a fixed machine id. Netty uses it only for channel ids, and would log a warning if it
         // finds no network interface.
         System.setProperty("io.netty.machineId", "02:00:00:00:00:01");
         try {
-            return start(config(shared));
+            NodeConfig config = config(shared);
+            return start(config, address -> firstInstances.apply(address, config.labels()));
         } catch (IllegalArgumentException | StartFailedException e) {
             throw new IllegalArgumentException(OptionNames.in(String.valueOf(e.getMessage())), e);
         }
     }
 
-    private RunningNode start(NodeConfig config) {
+    private RunningNode start(NodeConfig config, Function<Address, List<Instance>> firstInstances) {
         try {
-            return RunningNode.start(config);
+            return RunningNode.startWith(config, firstInstances);
         } catch (StartFailedException e) {
             if (e.reason() != StartFailedException.Reason.PORT_TAKEN || bindPort != null || advertisePort != 0) {
                 throw e;
             }
-            return RunningNode.start(config.bind(it -> it.withPorts(0, 0)));
+            return RunningNode.startWith(config.bind(it -> it.withPorts(0, 0)), firstInstances);
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.ProblemKind;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,9 +26,9 @@ class ExitCodesTest {
     @Test
     void anOpenBridgeIsAProblemOfAMemberButNotOfAService() {
         ProblemKind kind = ProblemKind.BRIDGE_OPEN;
-        GossipDiscovery bridge = cluster.start("edge", "");
+        RunningNode bridge = cluster.start("edge", "");
 
-        bridge.externalInstances().announce(kind, Optional.of("Some detail."));
+        bridge.diagnostics().announce(kind, Optional.of("Some detail."));
 
         awaitProblems(1);
         Result members = cluster.run("members");
@@ -36,7 +37,7 @@ class ExitCodesTest {
         assertThat(cluster.run("members", "--json").out()).contains("\"problems\":[\"bridge ");
         assertThat(cluster.run("services").code()).isZero();
 
-        bridge.externalInstances().announce(kind, Optional.empty());
+        bridge.diagnostics().announce(kind, Optional.empty());
 
         awaitProblems(0);
         assertThat(cluster.run("members").code()).isZero();

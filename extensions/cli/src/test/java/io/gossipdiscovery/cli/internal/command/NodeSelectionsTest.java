@@ -7,7 +7,6 @@ import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
-import io.gossipdiscovery.model.ExternalState;
 import io.gossipdiscovery.model.Instance;
 import java.io.IOException;
 import java.net.Inet4Address;
@@ -56,19 +55,23 @@ class NodeSelectionsTest {
     }
 
     @Test
-    void servicesListsAnInstanceWithoutARegistrarAsUnconfirmed() throws IOException {
+    void theCommandsSayThatTheProgramOfACrashedAgentStillGetsCalls() throws IOException {
         try (TestCluster cluster = new TestCluster("");
                 ServerSocket database = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             RunningNode caller = cluster.start("cart", "");
             RunningNode agent = cluster.start("agent", "");
-            agent.externalInstances()
-                    .register(Instance.of("db", "db-1", "127.0.0.1", database.getLocalPort()), ExternalState.ELSEWHERE);
+            agent.register(Instance.of("db", "db-1", "127.0.0.1", database.getLocalPort()));
             TestCluster.await(() -> !caller.catalog().all("db").isEmpty());
 
             cluster.kill(agent);
 
             assertThat(cluster.run("services", "db").out())
-                    .containsPattern("db-1 .* unconfirmed .* yes, but no live node registers it");
+                    .containsPattern("db-1 .* dead .* yes, but its node was declared dead");
+            assertThat(cluster.run("explain", "db").out())
+                    .startsWith("0 of 1 nodes would call db, except as a last resort.");
+            assertThat(cluster.run("explain", "db-1").out())
+                    .contains("is dead for all other nodes")
+                    .containsPattern("db-1 at .* still gets calls");
         }
     }
 

@@ -26,7 +26,7 @@ class NodeUsageTest {
                 "agent --consul 0 --open consull|--open names 'consull'",
                 "agent --consul 0 --tls-key key.pem|Set both --tls-certificate and --tls-key",
                 "agent --token-file tokens|--token-file has no effect without a port",
-                "agent --siteaddress http://me:secret@old|Did you mean --site-address",
+                "agent --tokenfile http://me:secret@old|Did you mean --token-file",
                 "agent --service db ALONE|Write db=5432",
                 "agent --tag a --service db=1 ALONE|--tag belongs to a service. Write --service",
                 "agent --health /healthz ALONE|--health belongs to a service",

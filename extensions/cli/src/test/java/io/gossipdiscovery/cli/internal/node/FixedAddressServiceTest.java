@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import java.io.IOException;
@@ -18,10 +18,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -47,12 +48,23 @@ class FixedAddressServiceTest {
         return CommandLine.populateCommand(new ServiceOptions(), ("--service " + options).split(" "))
                 .services()
                 .stream()
-                .map(it -> new FixedAddressService(node, it))
+                .map(it -> new FixedAddressService(node.self().address(), Map.of("zone", "a"), it))
                 .toList();
     }
 
     private static FixedAddressService service(RunningNode node, String options) {
         return services(node, options).get(0);
+    }
+
+    /** Does what the agent on the first node does once a second. */
+    private void check(FixedAddressService service) {
+        service.probe(first.self().address());
+        service.publish(first);
+    }
+
+    private static void report(FixedAddressService service, TcpProbe.Result result, RunningNode node) {
+        service.update(result, Optional.empty());
+        service.publish(node);
     }
 
     private void awaitStatus(InstanceStatus status) {
@@ -68,13 +80,13 @@ class FixedAddressServiceTest {
         FixedAddressService service;
         try (ServerSocket db = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             service = service(first, "db=" + db.getLocalPort());
-            service.probe();
+            check(service);
             await(() -> listed(second).size() == 1);
             try (Socket probe = db.accept()) {
                 assertThat(probe.getInputStream().read()).isEqualTo(-1);
             }
         }
-        service.probe();
+        check(service);
         await(() -> listed(second).isEmpty());
     }
 
@@ -82,51 +94,72 @@ class FixedAddressServiceTest {
     void anAgentThatCannotConnectLeavesItToOneThatCan() {
         FixedAddressService reaches = service(first, DB);
         FixedAddressService cutOff = service(second, DB);
-        reaches.update(ACCEPTED);
-        await(() -> listed(second).size() == 1);
-        cutOff.update(ACCEPTED);
-        await(() ->
-                first.members().stream().noneMatch(it -> it.externalInstances().isEmpty()));
-        assertThat(listed(first)).hasSize(1);
+        report(reaches, ACCEPTED, first);
+        report(cutOff, ACCEPTED, second);
+        await(() -> listed(first).size() == 2);
 
-        cutOff.update(NO_REPLY);
-        cutOff.update(NO_REPLY);
-        assertThat(second.externalInstances().all()).hasSize(1);
-        IntStream.range(0, 3).forEach(i -> cutOff.update(NO_REPLY));
-        await(() ->
-                first.members().stream().anyMatch(it -> it.externalInstances().isEmpty()));
-        assertThat(listed(first)).singleElement().matches(it -> it.state() == InstanceState.UP);
-
-        reaches.update(REFUSED);
-        await(() -> listed(second).stream().anyMatch(it -> it.state().mayHaveStopped()));
-        IntStream.range(0, 2).forEach(i -> reaches.update(REFUSED));
-        await(() -> listed(second).stream().allMatch(entry -> !entry.isRegistered()));
+        report(cutOff, NO_REPLY, second);
+        report(cutOff, NO_REPLY, second);
+        assertThat(second.registered()).map(Instance::status).containsExactly(InstanceStatus.UP);
+        report(cutOff, NO_REPLY, second);
+        await(() -> first.select("db").instances().size() == 1);
+        assertThat(first.select("db").entries()).map(CatalogEntry::node).containsExactly(first.self());
     }
 
     @Test
-    void aDeadServiceDoesNotStayUnconfirmed() {
-        // With probes, the node would find out by itself.
-        FixedAddressService earlier = service(first, DB + " --no-probe");
-        earlier.update(ACCEPTED);
-        await(() -> listed(second).size() == 1);
-        NodeOptions.leave(first);
-        await(() -> listed(second).stream().anyMatch(entry -> !entry.isRegistered()));
+    void aSilentServiceIsALastResortForALimitedTime() {
+        FixedAddressService service = service(first, DB);
+        for (TcpProbe.Result end : List.of(ACCEPTED, REFUSED, NO_REPLY)) {
+            report(service, ACCEPTED, first);
+            for (int i = 0; i < FixedAddressService.LAST_RESORT_CHECKS; i++) {
+                report(service, NO_REPLY, first);
+            }
+            awaitStatus(InstanceStatus.DRAINING);
+            assertThat(second.select("db").instances()).hasSize(1);
 
-        FixedAddressService service = service(second, DB);
-        service.update(REFUSED);
-        await(() -> listed(second).isEmpty());
+            report(service, end, first);
 
-        service.update(ACCEPTED);
-        await(() -> listed(second).size() == 1);
+            List<InstanceStatus> expected = end == ACCEPTED ? List.of(InstanceStatus.UP) : List.of();
+            assertThat(first.registered()).map(Instance::status).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void anUnhealthyServiceDoesNotBecomeALastResortWhenItFallsSilent() {
+        FixedAddressService service = service(first, "db=5432");
+        service.update(ACCEPTED, Optional.of("503"));
+
+        for (int i = 0; i < TcpProbe.MAX_SILENT; i++) {
+            report(service, NO_REPLY, first);
+        }
+
+        assertThat(first.registered()).isEmpty();
+    }
+
+    @Test
+    void aServiceWithoutProbesIsListedAlthoughItsPortIsClosed() {
+        check(service(first, "db=1 --no-probe"));
+
+        assertThat(first.registered()).singleElement().matches(it -> !it.canBeProbed());
+    }
+
+    @Test
+    void onlyAServiceOfThisMachineHasTheLabelsOfTheNode() {
+        assertThat(service(first, "db=5432").instance().metadata()).containsEntry("zone", "a");
+        assertThat(service(first, DB).instance().metadata()).doesNotContainKey("zone");
     }
 
     @Test
     void tagsAndMetadataBelongToThePrecedingService() {
-        String options = "a=1 --tag x=Y --metadata k=v=w --tag z --service b=2 --service c=3 --tag z";
+        String options =
+                "a=1 --tag x=Y --metadata k=v=w --tag z --service b=2 --metadata management.port=2 --service c=3 --tag z";
 
         assertThat(services(first, options))
                 .map(it -> Map.copyOf(it.instance().metadata()))
-                .containsExactly(Map.of("tag.0", "x=Y", "tag.1", "z", "k", "v=w"), Map.of(), Map.of("tag.0", "z"));
+                .containsExactly(
+                        Map.of("tag.0", "x=Y", "tag.1", "z", "k", "v=w", "zone", "a", "management.port", "-1"),
+                        Map.of("zone", "a", "management.port", "2"),
+                        Map.of("tag.0", "z", "zone", "a", "management.port", "-1"));
     }
 
     @Test
@@ -145,11 +178,11 @@ class FixedAddressServiceTest {
         try {
             for (int failure : List.of(503, 302, NO_ANSWER)) {
                 answer.set(204);
-                service.probe();
+                check(service);
                 awaitStatus(InstanceStatus.UP);
 
                 answer.set(failure);
-                service.probe();
+                check(service);
                 awaitStatus(InstanceStatus.DOWN);
                 assertThat(second.select("db").instances()).isEmpty();
             }
@@ -157,32 +190,22 @@ class FixedAddressServiceTest {
             server.stop(0);
         }
 
-        assertThat(service.drain()).as("draining would make it a last resort").isFalse();
-        assertThat(service.deregister()).isTrue();
+        check(service);
         await(() -> listed(second).isEmpty());
     }
 
     @Test
     void aLateCheckUndoesNeitherTheDrainNorTheDeregistration() {
         FixedAddressService service = service(first, "db=5432");
-        service.update(ACCEPTED);
+        report(service, ACCEPTED, first);
 
-        assertThat(service.drain()).isTrue();
-        service.update(ACCEPTED);
-        assertThat(first.externalInstances().all()).map(Instance::status).containsExactly(InstanceStatus.DRAINING);
+        service.stop();
+        first.drain(Duration.ZERO);
+        report(service, ACCEPTED, first);
+        assertThat(first.registered()).map(Instance::status).containsExactly(InstanceStatus.DRAINING);
 
-        service.deregister();
-        service.update(ACCEPTED);
-        assertThat(first.externalInstances().all()).isEmpty();
-    }
-
-    @Test
-    void twoFormsOfOneAddressDoNotReplaceEachOther() {
-        service(first, "db=5432").update(ACCEPTED);
-        await(() -> listed(second).size() == 1);
-
-        service(second, DB).update(ACCEPTED);
-
-        assertThat(second.externalInstances().all()).isEmpty();
+        first.deregister(service.instance());
+        report(service, ACCEPTED, first);
+        assertThat(first.registered()).isEmpty();
     }
 }

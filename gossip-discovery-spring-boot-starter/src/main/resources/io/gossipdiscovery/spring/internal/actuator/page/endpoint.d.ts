@@ -47,7 +47,6 @@ export interface ClusterDescriptor {
     members?: MemberDescriptor[];
     services?: Record<string, InstanceDescriptor[]>;
     absent?: ServiceDescriptor[];
-    sites?: SitesDescriptor;
     events?: EventDescriptor[];
     counters?: Record<string, number>;
     calls: FiguresDescriptor[];
@@ -129,13 +128,6 @@ export type ExplanationKind =
     | 'REFUTED'
     | 'RESTARTED';
 
-export interface FailoverDescriptor {
-    text: string;
-    here: number;
-    shares: Record<string, number>;
-    lastResort: boolean;
-}
-
 export type FailureEvidence =
     | 'NO_REPLY'
     | 'FROZEN'
@@ -192,14 +184,6 @@ export type HistoryEntryKind =
     | 'RECONNECTED'
     | 'PAUSED';
 
-export interface ImportDescriptor {
-    name: string;
-    failover: boolean;
-    ingress: boolean;
-    instances: number;
-    leftOut: Record<string, number>;
-}
-
 export interface InstanceDescriptor {
     id: string;
     host: string;
@@ -215,7 +199,6 @@ export interface InstanceDescriptor {
     override?: InstanceStatus;
     ejection?: EjectionDescriptor;
     ended?: TerminationDescriptor;
-    registrar?: RegistrarDescriptor;
 }
 
 export type InstanceFault =
@@ -238,14 +221,10 @@ export type InstanceState =
     | 'SUSPECT'
     | 'DRAINING'
     | 'DEAD'
-    | 'UNCONFIRMED'
-    | 'SITE_DISCONNECTED'
     | 'UNREACHABLE'
     | 'REFUSING_CONNECTIONS'
     | 'NO_PORT'
     | 'FILTERED'
-    | 'STANDBY'
-    | 'SITE_DRAINED'
     | 'EJECTED'
     | 'FAILING'
     | 'OUTLIER';
@@ -257,11 +236,6 @@ export type InstanceStatus =
     | 'OUT_OF_SERVICE'
     | 'DOWN'
     | 'UNKNOWN';
-
-export interface LinkDescriptor {
-    name: string;
-    state?: State;
-}
 
 export interface MemberDescriptor {
     name: string;
@@ -335,10 +309,8 @@ export type ProblemKind =
     | 'CLIENT_ERRORS'
     | 'REDIRECTS'
     | 'CALLS_SLOW'
-    | 'FAILOVER'
     | 'FALLBACK'
     | 'LAST_RESORT'
-    | 'SITE_IMPAIRED'
     | 'UDP_BLOCKED'
     | 'TCP_BLOCKED'
     | 'INSTANCES_AVOIDED'
@@ -348,11 +320,6 @@ export type ProblemKind =
     | 'BRIDGE_OPEN'
     | 'NO_INSTANCE'
     | 'FALLBACK_UNREACHABLE';
-
-export interface RegistrarDescriptor {
-    name: string;
-    gone: boolean;
-}
 
 export interface RejectedSender {
     from: string;
@@ -404,8 +371,6 @@ export interface ServiceDescriptor {
     calls: FiguresDescriptor[];
     ended: TerminationDescriptor[];
     similar: string[];
-    failover?: FailoverDescriptor;
-    remote?: InstanceDescriptor[];
 }
 
 export interface ServiceMetrics {
@@ -421,7 +386,6 @@ export interface ServiceMetrics {
 
 export type ServiceState =
     | 'CALLABLE'
-    | 'FAILED_OVER'
     | 'NO_REPLY'
     | 'NOT_CALLABLE'
     | 'NO_INSTANCE'
@@ -440,35 +404,10 @@ export type Severity =
     | 'WARNING'
     | 'CRITICAL';
 
-export interface SiteDescriptor {
-    name: string;
-    state: State;
-    weight: number;
-    since?: Instant;
-    roundTripMillis?: number;
-    links: LinkDescriptor[];
-    workingLinks: number;
-    imports: ImportDescriptor[];
-    problems: string[];
-}
-
-export interface SitesDescriptor {
-    home: string;
-    homeWeight: number;
-    others: SiteDescriptor[];
-    failovers: Record<string, FailoverDescriptor>;
-}
-
 export type Source =
     | 'CALLERS'
     | 'INSTANCES'
     | 'SOME_CALLERS';
-
-export type State =
-    | 'LINKED'
-    | 'CONNECTING'
-    | 'DISCONNECTED'
-    | 'EXPORT_ONLY';
 
 export interface StepDescriptor {
     at: Instant;

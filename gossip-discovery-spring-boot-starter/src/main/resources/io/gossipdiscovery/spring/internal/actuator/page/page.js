@@ -6,7 +6,6 @@ import { listEntries } from './facts/history.js';
 import { findRollouts } from './facts/rollouts.js';
 import { problemsOf, search } from './facts/search.js';
 import { gapsText } from './facts/call-graph.js';
-import { searchSites } from './facts/sites.js';
 import { clockWithSeconds } from './facts/text.js';
 import { element } from './lib/dom.js';
 import { drawShape, html, memoize, render } from './lib/draw.js';
@@ -21,13 +20,11 @@ import { drawProblems } from './sections/problems.js';
 import { drawSentence, findSentence } from './sections/sentence.js';
 import { drawServicePanel } from './sections/service-panel.js';
 import { drawServices, drawTooltip, layoutFor } from './sections/services.js';
-import { drawSites } from './sections/sites.js';
 import { drawThisNode } from './sections/this-node.js';
 import { places } from './sections/tiles.js';
 import { drawTryIt } from './sections/try-it.js';
 import { makeTilesReachable } from './tile-focus.js';
 
-/** @import { SiteDescriptor } from './endpoint.js' */
 /** @import { AbsentService, Cluster, Instance, Page, View } from './types.js' */
 
 /**
@@ -96,9 +93,6 @@ const findInstances = memoize((cluster, query) => search(cluster.instances, quer
 /** @type {(cluster: Cluster, query: string) => AbsentService[]} */
 const findAbsent = memoize((cluster, query) => searchAbsent(cluster.absent, query, cluster.services));
 
-/** @type {(cluster: Cluster, query: string) => SiteDescriptor[]} */
-const findSites = memoize(searchSites);
-
 /**
  * Returns what the page shows, with everything that its sections need, or undefined before the first answer.
  *
@@ -112,10 +106,8 @@ export function createView() {
     const now = nodeTime();
     const instances = findInstances(cluster, query);
     const absent = findAbsent(cluster, query);
-    const sites = findSites(cluster, query);
     const rollouts = findRollouts(cluster, instances, now);
-    const named = [...absent, ...sites, ...sites.flatMap(site => site.imports)].map(it => it.name);
-    const names = [...instances.flatMap(it => [it.service, it.node]), ...named];
+    const names = [...instances.flatMap(it => [it.service, it.node]), ...absent.map(it => it.name)];
     if (!page.layout || !page.isPointerOverTiles) {
         page.layout = layoutFor(instances, absent);
     }
@@ -127,7 +119,6 @@ export function createView() {
         now,
         instances,
         absent,
-        sites,
         problems: query ? problemsOf(report.diagnosis, names) : report.diagnosis,
         rollouts,
         entries: listEntries(cluster, query ? { instances, absent } : undefined, rollouts, report.diagnosis, now),
@@ -173,9 +164,8 @@ function drawPage(view) {
                 ${drawCounts(view)}
                 ${drawProblems(view, sentence.problem)}
                 ${gaps && html`<p class="soft gaps">${gaps}</p>`}
-                ${hasServices && drawServices(view)}
-                ${drawSites(view)}
                 ${hasServices && html`
+                    ${drawServices(view)}
                     ${drawNotCalled(view)}
                     ${drawCalledLess(view)}
                     ${drawTryIt(view)}
@@ -201,7 +191,7 @@ function drawHeader({ cluster, query, failedSince, now }) {
     return html`
         <header>
             ${drawShape('logo')}
-            <b>${cluster.name}${cluster.home && cluster.home !== cluster.name && ` in ${cluster.home}`}</b>
+            <b>${cluster.name}</b>
             <span class="soft seen-by"><span>as </span>${ownName}<span> sees it</span></span>
             <label class="search">
                 ${drawShape('search')}

@@ -74,9 +74,8 @@ export async function refresh() {
  * @param {ClusterDescriptor} answer
  */
 function receive(answer) {
-    const sites = answer.members ? answer.sites : page.report?.sites;
     const { callGraph } = answer;
-    const report = /** @type {Report} */ ({ ...page.report, ...answer, sites, callGraph }); // the first answer has all fields
+    const report = /** @type {Report} */ ({ ...page.report, ...answer, callGraph }); // the first answer has all fields
     const hasOtherFaults = faultsVersion(callGraph) !== faultsVersion(page.report?.callGraph);
     const cluster = answer.members || hasOtherFaults || page.cluster?.hasNewcomers ? readCluster(report) : page.cluster;
     if (cluster) {

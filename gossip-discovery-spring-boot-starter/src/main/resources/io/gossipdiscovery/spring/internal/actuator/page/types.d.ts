@@ -12,7 +12,7 @@ export interface Member extends Omit<json.MemberDescriptor, 'started' | 'since'>
 }
 
 /** The states that an instance itself can have. A suspect is shown as frozen if its member is. */
-export type ShownState = Exclude<json.InstanceState, 'NO_PORT' | 'FILTERED' | 'STANDBY' | 'SITE_DRAINED' | 'FAILING'> | 'FROZEN' | 'AVOIDED';
+export type ShownState = Exclude<json.InstanceState, 'NO_PORT' | 'FILTERED' | 'FAILING'> | 'FROZEN' | 'AVOIDED';
 
 export interface Instance extends Omit<json.InstanceDescriptor, 'since' | 'state'> {
     state: ShownState;
@@ -59,10 +59,6 @@ export interface Cluster {
     instances: Instance[];
     services: string[]; // the names, also of the absent ones
     absent: AbsentService[];
-    home?: string; // the name of this site, if it has links
-    homeWeight: number; // below 100 if this site is drained
-    sites: json.SiteDescriptor[]; // the other ones
-    failovers: Map<string, json.FailoverDescriptor>; // by service
     zones: string[];
     isOnOneMachine: boolean;
     events: ClusterEvent[];
@@ -192,8 +188,7 @@ export interface View extends Page {
     now: number; // on the clock of the node
     instances: Instance[]; // those that match the query
     absent: AbsentService[]; // those that match the query
-    sites: json.SiteDescriptor[]; // those that match the query, with the imports that do
-    problems: json.Problem[]; // those of the services, sites and members that match the query
+    problems: json.Problem[]; // those of the services and members that match the query
     rollouts: Rollout[];
     entries: Entry[];
 }

@@ -1,19 +1,15 @@
 /** Builds the descriptions of services that have no running instance. */
 
-import { failoverState } from './sites.js';
 import { clock, listOf } from './text.js';
 
-/** @import { AbsentService, Cluster } from '../types.js' */
+/** @import { AbsentService } from '../types.js' */
 
 /**
  * Returns the icon and a short state label for a service without instances.
  *
  * @param {AbsentService} service
  */
-export function absentState({ state, since, failover }) {
-    if (failover) {
-        return failoverState(failover);
-    }
+export function absentState({ state, since }) {
     if (state === 'OTHER_REGISTRY') {
         return { shape: 'elsewhere', text: 'In another registry' };
     }
@@ -29,22 +25,17 @@ export function absentState({ state, since, failover }) {
  *
  * @param {AbsentService} service
  */
-export function hasNoSubstitute({ state, failover }) {
-    return state !== 'OTHER_REGISTRY' && state !== 'FALLBACK' && !failover;
+export function hasNoSubstitute({ state }) {
+    return state !== 'OTHER_REGISTRY' && state !== 'FALLBACK';
 }
 
 /**
  * Explains why a service has no instance.
  *
  * @param {AbsentService} service
- * @param {Cluster} cluster
  */
-export function absentReason({ name, ended: [last], similar, failingSince }, { sites }) {
+export function absentReason({ ended: [last], similar, failingSince }) {
     const calls = failingSince ? `Calls from this application have failed since ${clock(failingSince)}.` : '';
-    const site = sites.find(it => name.toLowerCase().endsWith(`--${it.name}`));
-    if (site) {
-        return `No instance is imported from the site ${site.name}. ${calls} Check that site, the link's import and the name.`;
-    }
     if (!last) {
         const hint = similar.length ? `Similar: ${listOf(similar)}.` : 'Check the name, or start the service.';
         return `No instance in the last hour. ${calls} ${hint}`;

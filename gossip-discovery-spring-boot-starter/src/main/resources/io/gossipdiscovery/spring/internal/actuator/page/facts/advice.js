@@ -1,7 +1,6 @@
 /* Describes who is affected by the state of an instance, and where to look. *Stars* mark bold text. */
 
 import { callable, hostOf } from './cluster.js';
-import { failoverState } from './sites.js';
 import { clockWithSeconds, countOf, listOf, numberWord } from './text.js';
 
 /** @import { CallDescriptor, SelfDescriptor } from '../endpoint.js' */
@@ -31,10 +30,7 @@ export function whoIsAffected(it, cluster, calls) {
             ? `Nobody: all ${countOf(left, 'instance')} of ${it.service}${where} can be called.`
             : `${it.service} has ${left ? `${left} of ${nearby.length} instances` : 'no instance'} left${where}.`,
     ];
-    const failover = cluster.failovers.get(it.service);
-    if (failover) {
-        texts.splice(0, 1, `${it.service} fails over. ${failoverState(failover).text}.`);
-    } else if (left === 0 && callable(all).length) {
+    if (left === 0 && callable(all).length) {
         texts.push(`Calls go to ${callable(all).length} in other zones.`);
     }
     if (calls) {
@@ -58,24 +54,11 @@ export function whoIsAffected(it, cluster, calls) {
  * @returns {Hint[]}
  */
 export function whereToLook(it, { cluster, report }, steps) {
-    if (it.registrar) {
-        return [{ isCause: true, text: placeOfExternal(it, it.registrar.name) }];
-    }
     const cause = { isCause: true, text: placeToLook(it, cluster) };
     if (!['DEAD', 'SUSPECT', 'FROZEN', 'UNREACHABLE', 'REFUSING_CONNECTIONS'].includes(it.state)) {
         return [cause];
     }
     return [cause, lookAtZone(it, cluster), lookAtThisNode(report.self, steps)].filter(hint => hint !== undefined);
-}
-
-/**
- * @param {Instance} it
- * @param {string} registrar
- */
-function placeOfExternal({ state, endpoint }, registrar) {
-    return ['SUSPECT', 'FLAPPING', 'UNCONFIRMED'].includes(state)
-        ? `*The log of ${registrar}*, and its machine.`
-        : `*The program at ${endpoint}*, and the log of ${registrar}, which registered it.`;
 }
 
 /**
@@ -169,5 +152,6 @@ export function pageOf({ host: ownHost, secure, metadata }) {
     const host = metadata['management.address'] ?? ownHost;
     const { 'management.port': port, 'management.context-path': path = '', 'management.scheme': scheme } = metadata;
     const protocol = scheme ?? (secure ? 'https' : 'http');
-    return port && `${protocol}://${host.includes(':') ? `[${host}]` : host}:${port}${path}/gossip`;
+    const url = `${protocol}://${host.includes(':') ? `[${host}]` : host}:${port}${path}/gossip`;
+    return Number(port) > 0 ? url : undefined;
 }

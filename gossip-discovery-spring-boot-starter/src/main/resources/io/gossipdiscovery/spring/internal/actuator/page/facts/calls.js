@@ -25,7 +25,7 @@ export function setCalls({ instances }, { calls, callGraph }) {
     for (const it of instances) {
         it.calls = own.get(it.key.toLowerCase());
         it.isSampled = Boolean(callGraph && callGraph.asked < callGraph.members);
-        it.served = it.registrar ? undefined : served.get(`${it.service}/${it.node}`.toLowerCase());
+        it.served = served.get(`${it.service}/${it.node}`.toLowerCase());
     }
 }
 

@@ -20,7 +20,7 @@ export function readCluster(report) {
     const byAddress = new Map(members.map(member => [member.address, member]));
     /** @type {(service: string, it: InstanceDescriptor) => Member} */
     const memberOf = (service, it) => {
-        const member = it.registrar ? undefined : byAddress.get(it.node);
+        const member = byAddress.get(it.node);
         if (it.ended && member?.started !== Date.parse(it.ended.started)) {
             return formerMember(it.ended);
         }
@@ -55,24 +55,10 @@ export function readCluster(report) {
         instances,
         services: Object.keys(report.services),
         absent: report.absent.map(it => ({ ...it, since: toTime(it.since), failingSince: toTime(it.failingSince) })),
-        home: report.sites?.home,
-        homeWeight: report.sites?.homeWeight ?? 100,
-        sites: report.sites?.others ?? [],
-        failovers: readFailovers(report),
         zones: [...new Set(instances.map(it => it.zone))].sort(),
         isOnOneMachine: members.every(member => /^(127\.|\[::1\])/.test(member.address)),
         events: report.events.map(event => ({ ...event, at: Date.parse(event.at) })),
     };
-}
-
-/**
- * Returns the failovers by the names in `report.services`. Another site may write a name in another case.
- *
- * @param {Report} report
- */
-function readFailovers({ sites, services }) {
-    const names = new Map(Object.keys(services).map(name => [name.toLowerCase(), name]));
-    return new Map(Object.entries(sites?.failovers ?? {}).map(([name, it]) => [names.get(name.toLowerCase()) ?? name, it]));
 }
 
 /**
@@ -110,7 +96,7 @@ function formerMember({ name, node, started, at, cause, evidence }) {
 }
 
 /**
- * Returns a placeholder member for an instance whose process is no known member, such as an external one.
+ * Returns a placeholder member for an instance whose member is no longer in the list.
  *
  * @param {string} service
  * @param {InstanceDescriptor} it
@@ -188,7 +174,7 @@ export function hostOf(address) {
 function markLatestVersion(instances) {
     const living = instances.filter(it => it.state !== 'DEAD');
     const { version } = (living.length ? living : instances).reduce((a, b) => (b.started > a.started ? b : a));
-    instances.forEach(it => (it.isLatest = it.version === version || Boolean(it.registrar)));
+    instances.forEach(it => (it.isLatest = it.version === version));
 }
 
 /**

@@ -108,7 +108,7 @@ function editDistance(a, b) {
 }
 
 /**
- * Returns the problems that concern one of these services, sites or members.
+ * Returns the problems that concern one of these services or members.
  *
  * @param {Problem[]} problems
  * @param {string[]} names

@@ -20,8 +20,6 @@ export const STATES = {
     UNKNOWN: { label: 'unknown status', shape: 'out-of-service', isPlanned: true },
     OUTLIER: { label: 'outlier', shape: 'outlier', isUp: true },
     AVOIDED: { label: 'avoided', shape: 'outlier', isUp: true },
-    UNCONFIRMED: { label: 'unconfirmed', shape: 'suspect' },
-    SITE_DISCONNECTED: { label: 'disconnected', shape: 'suspect' },
     EJECTED: { label: 'ejected', shape: 'ejected' },
     FLAPPING: { label: 'flapping', shape: 'flapping' },
     SUSPECT: { label: 'suspect', shape: 'suspect', isNotReplying: true },
@@ -61,7 +59,7 @@ export function shapeOf(instance) {
  */
 export function stateText(instance, now) {
     const { label } = STATES[instance.state];
-    const since = instance.since ?? (instance.state === 'UP' && !instance.registrar ? instance.started : undefined);
+    const since = instance.since ?? (instance.state === 'UP' ? instance.started : undefined);
     if (since === undefined) {
         return label;
     }
@@ -96,23 +94,9 @@ export function reasonText(instances, now) {
             return ejectionText(instances);
         case 'DEAD':
             return `${deathText(instances, now)} Kept as a last resort while its port accepts connections.`;
-        case 'UNCONFIRMED':
-            return `${stateReasonText(instances, now)} Kept as a last resort while its port accepts connections.`;
         default:
             return stateReasonText(instances, now);
     }
-}
-
-/**
- * Returns which member registered an instance, or an empty string if the instance is a member's own.
- *
- * @param {Instance} it
- */
-export function registrarText({ registrar }) {
-    if (!registrar) {
-        return '';
-    }
-    return registrar.gone ? `registered by ${registrar.name}, which has ended` : `registered by ${registrar.name}`;
 }
 
 /**
@@ -125,7 +109,7 @@ function stateReasonText(instances, now) {
     const since = Math.min(...instances.map(it => it.since ?? now));
     switch (first.state) {
         case 'STARTING':
-            return isOne && !first.registrar ? `Started ${duration(now - first.started)} ago, not ready yet.` : 'Not ready yet.';
+            return isOne ? `Started ${duration(now - first.started)} ago, not ready yet.` : 'Not ready yet.';
         case 'DRAINING':
             return isOne ? 'Finishing its calls before it stops.' : 'Finishing their calls before they stop.';
         case 'OUT_OF_SERVICE': {
@@ -139,14 +123,10 @@ function stateReasonText(instances, now) {
         case 'FLAPPING':
             return 'Failed and came back several times. Called again after a minute without a failure.';
         case 'SUSPECT':
-            return first.registrar ? `The member on its machine, ${first.registrar.name}, does not reply.` : suspicionText(instances, now);
-        case 'UNCONFIRMED':
-            return `No live member registers ${isOne ? 'it' : 'them'} any more.`;
-        case 'SITE_DISCONNECTED':
-            return 'No link to the site works.';
+            return suspicionText(instances, now);
         case 'UNREACHABLE':
         case 'REFUSING_CONNECTIONS':
-            return `${first.registrar ? 'Not confirmed by any member.' : suspicionText(instances, now)} A check could not connect to the port.`;
+            return `${suspicionText(instances, now)} A check could not connect to the port.`;
         case 'FROZEN': {
             const accepts = isOne ? 'Accepts connections but has' : 'Accept connections but have';
             return `${accepts} not replied since ${clockWithSeconds(since)}. Paused or overloaded.`;

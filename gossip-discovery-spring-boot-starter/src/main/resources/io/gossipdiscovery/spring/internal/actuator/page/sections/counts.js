@@ -19,7 +19,6 @@ export function drawCounts({ cluster, report, instances, absent, query, layout }
     const note = isFirstDay ? 'on this machine' : agreementText(cluster, report);
     const older = instances.filter(it => shapeOf(it) === 'up-older').length;
     const empty = absent.filter(hasNoSubstitute).length;
-    const leaving = query ? 0 : cluster.failovers.size;
     return html`
         <p class="counts">
             ${counts.map(([state, { length }]) => html`
@@ -29,7 +28,6 @@ export function drawCounts({ cluster, report, instances, absent, query, layout }
                 </button>
                 ${state === 'UP' && older > 0 && drawLegend('up-older', older, 'of them with the previous version')}`)}
             ${empty > 0 && drawLegend('absent', empty, `${empty === 1 ? 'service' : 'services'} without instances`)}
-            ${leaving > 0 && drawLegend('elsewhere', leaving, `${leaving === 1 ? 'service uses' : 'services use'} another site`)}
             ${!query && html`<span class="soft">${note}</span>`}
         </p>`;
 }

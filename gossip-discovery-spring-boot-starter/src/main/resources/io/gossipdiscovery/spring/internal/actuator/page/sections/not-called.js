@@ -51,14 +51,14 @@ export function drawCauses(id, title, lines) {
  * @param {View} view
  * @returns {Cause[]}
  */
-function listAbsent({ absent, cluster }) {
+function listAbsent({ absent }) {
     const all = absent
         .filter(hasNoSubstitute)
         .filter(it => !it.instances.some(dead => it.ended[0]?.node === dead.node))
         .sort((a, b) => Number(a.state === 'UNKNOWN') - Number(b.state === 'UNKNOWN'));
     const lines = all
         .slice(0, MAX_LINES)
-        .map(it => ({ name: it.name, shape: 'absent', text: absentReason(it, cluster), who: BY_ALL, find: it.name }));
+        .map(it => ({ name: it.name, shape: 'absent', text: absentReason(it), who: BY_ALL, find: it.name }));
     const more = { name: `${all.length - MAX_LINES} more`, shape: 'absent', who: BY_ALL };
     return all.length > MAX_LINES ? [...lines, { ...more, text: 'Have no instance. See the services above.' }] : lines;
 }

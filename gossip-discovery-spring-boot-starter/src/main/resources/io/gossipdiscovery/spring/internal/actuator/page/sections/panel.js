@@ -4,7 +4,7 @@ import { pageOf, whereToLook, whoIsAffected } from '../facts/advice.js';
 import { servedText } from '../facts/calls.js';
 import { describeDetection, findPhases, sinceLastRecovery } from '../facts/detection.js';
 import { eventText } from '../facts/history.js';
-import { registrarText, reasonText, shapeOf, STATES, stateText } from '../facts/states.js';
+import { reasonText, shapeOf, STATES, stateText } from '../facts/states.js';
 import { clockWithSeconds, duration, exactDuration, SECOND } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 
@@ -57,9 +57,7 @@ function explain(view) {
     if (!it) {
         return explainFormerMember(shown, cluster);
     }
-    // The history of the node that registered an instance says nothing about the instance itself.
-    const isAboutIt = view.explanation?.isFor === shown && !it.registrar;
-    const explanation = isAboutIt ? view.explanation?.answer : undefined;
+    const explanation = view.explanation?.isFor === shown ? view.explanation.answer : undefined;
     const all = (explanation?.steps ?? [])
         .filter(step => !step.earlier)
         .map(step => ({ ...step, at: Date.parse(step.at), millis: step.millis ?? 0, by: step.by ?? [] }));
@@ -81,10 +79,9 @@ function explain(view) {
  */
 function explainFormerMember(name, cluster) {
     const event = cluster.events.findLast(other => other.member === name);
-    const site = cluster.sites.find(it => name.endsWith(`--${it.name}`) || name.includes(`--${it.name}/`));
     return {
         title: event ? `${name} ${eventText(event, cluster)}.` : `${name} is not known.`,
-        subtitle: site ? `It runs in the site ${site.name}.` : 'It is no longer a member.',
+        subtitle: 'It is no longer a member.',
         affected: '',
         hints: [],
         phases: [],
@@ -100,10 +97,9 @@ function explainFormerMember(name, cluster) {
  */
 function headline(it, steps, now) {
     if (it.state !== 'DEAD') {
-        const upText = it.registrar ? `It is no member. It is ${registrarText(it)}.` : `It has been ${stateText(it, now)}.`;
         return {
             title: `${it.label} is ${STATES[it.state].label}.`,
-            subtitle: it.state === 'UP' && !it.reason ? upText : reasonText([it], now),
+            subtitle: it.state === 'UP' && !it.reason ? `It has been ${stateText(it, now)}.` : reasonText([it], now),
         };
     }
     const probe = steps.find(step => step.kind === 'NO_REPLY');
@@ -126,12 +122,12 @@ function listFacts(it, now) {
     const isShown = ([name]) => !name.startsWith('management.') && !['zone', 'region'].includes(name);
     return [
         ['Address', it.service && it.endpoint],
-        [it.registrar ? 'Registered by' : 'Node', it.node],
+        ['Node', it.node],
         ['Version', it.version],
         ['Requests', it.state === 'DEAD' ? '' : servedText(it)],
         ['Zone', [it.region, it.zone].filter(Boolean).join(', ')],
-        ['Started', it.registrar ? '' : `${duration(now - it.started)} ago`],
-        ['Its view', it.registrar ? '' : (pageOf(it) ?? '')],
+        ['Started', `${duration(now - it.started)} ago`],
+        ['Its view', pageOf(it) ?? ''],
         ...Object.entries(it.metadata).filter(isShown),
     ].filter(([, value]) => value);
 }

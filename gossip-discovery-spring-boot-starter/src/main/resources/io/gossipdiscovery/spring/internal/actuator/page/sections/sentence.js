@@ -8,7 +8,6 @@ import { STATES, stateText } from '../facts/states.js';
 import { clock, clockWithSeconds, duration, listOf, SECOND } from '../facts/text.js';
 import { html } from '../lib/draw.js';
 import { headlineOf } from './problems.js';
-import { foundSitesSentence } from './sites.js';
 
 /** @import { Cluster, Sentence, View } from '../types.js' */
 
@@ -90,15 +89,13 @@ function allWell({ cluster, report }) {
 }
 
 /** @param {View} view */
-function searchResult(view) {
-    const { cluster, instances, absent, query, now } = view;
+function searchResult({ cluster, instances, absent, query, now }) {
     if (!instances.length) {
-        const found = absent.length ? { fact: `${absent[0].name}: ${absentState(absent[0]).text}.` } : foundSitesSentence(view);
-        return found ?? nothingFound(cluster, query);
+        return absent.length ? { fact: `${absent[0].name}: ${absentState(absent[0]).text}.` } : nothingFound(cluster, query);
     }
     const [first] = instances;
     if (instances.length === 1) {
-        const hasBeen = first.since || (first.state === 'UP' && !first.registrar) ? 'has been' : 'is';
+        const hasBeen = first.since || first.state === 'UP' ? 'has been' : 'is';
         return {
             fact:
                 first.state === 'DEAD'

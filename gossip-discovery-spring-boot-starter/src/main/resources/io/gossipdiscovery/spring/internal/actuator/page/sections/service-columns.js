@@ -2,8 +2,7 @@
 
 import { absentState } from '../facts/absent.js';
 import { servedText } from '../facts/calls.js';
-import { failoverState } from '../facts/sites.js';
-import { registrarText, shapeOf, stateText } from '../facts/states.js';
+import { shapeOf, stateText } from '../facts/states.js';
 import { duration } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 import { drawCallsTo } from './charts.js';
@@ -34,7 +33,6 @@ function drawColumn(view, service, all) {
     const isOneVersion = all.every(it => it.version === all[0].version);
     const note = view.query ? isOneVersion && all[0]?.version : isOwn && 'this application';
     const absent = view.absent.find(it => it.name === service && !all.length);
-    const failover = view.cluster.failovers.get(service);
     return html`
         <div key=${service}>
             <h3 class="service">
@@ -44,7 +42,7 @@ function drawColumn(view, service, all) {
             ${drawCallsTo(view.report, service)}
             <ul class="large-tiles">
                 ${inPlaces(service, all, view.isPointerOverTiles).map(it => it && drawLargeTile(view, it))}
-                ${absent ? drawAbsent(absent) : failover && drawSign(failoverState(failover))}
+                ${absent && drawAbsent(absent)}
                 ${isOwn && all.length === 1 && canTry(view) && html`
                     <li><span class="expected"></span><span class="soft">Your second instance appears here</span></li>`}
             </ul>
@@ -55,14 +53,7 @@ function drawColumn(view, service, all) {
 function drawAbsent(service) {
     const [last] = service.ended;
     const detail = last ? `the last was ${last.name}` : service.similar.length > 0 && `similar: ${service.similar.join(', ')}`;
-    return drawSign(absentState(service), detail);
-}
-
-/**
- * @param {{ shape: string, text: string }} state
- * @param {string | false} [detail]
- */
-function drawSign({ shape, text }, detail) {
+    const { shape, text } = absentState(service);
     return html`<li><span class="sign">${drawShape(shape)}</span><span><b>${text}</b><br /><small>${detail}</small></span></li>`;
 }
 
@@ -77,7 +68,7 @@ function drawLargeTile({ cluster, now, shown }, it) {
             <button class="tile" data-show=${it.name} data-key=${it.key} aria-label=${tileName(it)}>
                 ${drawShape(shapeOf(it))}
             </button>
-            <span>${text}${it.state !== 'DEAD' && !it.registrar && drawServed(it)}</span>
+            <span>${text}${it.state !== 'DEAD' && drawServed(it)}</span>
         </li>`;
 }
 
@@ -106,7 +97,7 @@ function localText(it, { self }, now) {
     return html`
         ${it.label !== it.service && html`<b>${it.label}</b><br />`}
         ${it.port > 0 && html`<a href=${url} target="_blank" rel="noreferrer">${it.endpoint}</a><br />`}
-        <small>${it.version && `${it.version}, `}${it.state === 'UP' || it.state === 'UNCONFIRMED' ? registrarText(it) || age : stateText(it, now)}</small>`;
+        <small>${it.version && `${it.version}, `}${it.state === 'UP' ? age : stateText(it, now)}</small>`;
 }
 
 /**
@@ -114,5 +105,5 @@ function localText(it, { self }, now) {
  * @param {number} now
  */
 function remoteText(it, now) {
-    return html`<b>${it.label}</b><br /><small>${it.endpoint}, ${stateText(it, now)}${it.registrar && `, ${registrarText(it)}`}</small>`;
+    return html`<b>${it.label}</b><br /><small>${it.endpoint}, ${stateText(it, now)}</small>`;
 }

@@ -72,7 +72,7 @@ function drawPicture(view, graph, instances) {
             </div>
             <div class="middle ${colorOf(report, service)}">
                 <b>${service}</b>
-                <small>${running ? countOf(running, 'instance') : 'no instance here'}</small>
+                <small>${running ? countOf(running, 'instance') : 'no instance'}</small>
             </div>
             <div class="callees">
                 <h3>It calls</h3>

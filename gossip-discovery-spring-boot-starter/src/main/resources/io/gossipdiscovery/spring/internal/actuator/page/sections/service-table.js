@@ -2,14 +2,12 @@
 
 import { absentState } from '../facts/absent.js';
 import { colorOf } from '../facts/call-graph.js';
-import { failoverState } from '../facts/sites.js';
 import { shapeOf, STATES } from '../facts/states.js';
 import { countOf } from '../facts/text.js';
 import { drawShape, html, memoize } from '../lib/draw.js';
 import { drawCallsTo } from './charts.js';
 import { inPlaces, tileName } from './tiles.js';
 
-/** @import { FailoverDescriptor } from '../endpoint.js' */
 /** @import { AbsentService, Cluster, Instance, Row, View } from '../types.js' */
 
 /** The maximum number of table rows. Beyond it, services without problems or rollouts are hidden behind a button. */
@@ -66,7 +64,6 @@ export function drawServiceTable(view, rows) {
                             <th role="rowheader" scope="row">${drawServiceName(service, all)}</th>
                             <td role="cell" class="calls">${drawCallsTo(report, service)}</td>
                             ${all.length ? cells.get(service) : drawAbsent(cluster.absent.find(it => it.name === service))}
-                            ${all.length > 0 && drawFailover(cluster.failovers.get(service))}
                         </tr>`)}
                 </tbody>
             </table>
@@ -83,10 +80,10 @@ export function drawServiceTable(view, rows) {
  * @param {Row[]} rows
  * @param {View} view
  */
-function mostInteresting(rows, { cluster: { failovers }, report }) {
+function mostInteresting(rows, { report }) {
     /** @param {Row} row */
     const isInteresting = ([service, all]) =>
-        !all.length || failovers.has(service) || colorOf(report, service) || all.some(it => it.state !== 'UP' || !it.isLatest);
+        !all.length || colorOf(report, service) || all.some(it => it.state !== 'UP' || !it.isLatest);
     const interesting = rows.filter(isInteresting);
     const others = rows.filter(row => !isInteresting(row));
     return [...interesting, ...others.slice(0, Math.max(0, MAX_ROWS - interesting.length))];
@@ -134,17 +131,8 @@ function drawCell(service, zone, instances, shown, keepGaps) {
 
 /** @param {AbsentService | undefined} service */
 function drawAbsent(service) {
-    return service && drawWords(absentState(service));
-}
-
-/** @param {FailoverDescriptor | undefined} failover */
-function drawFailover(failover) {
-    return failover && drawWords(failoverState(failover));
-}
-
-/** @param {{ shape: string, text: string }} state */
-function drawWords(state) {
-    return html`<td role="cell" class="absent">${drawShape(state.shape)}${state.text}</td>`;
+    const state = service && absentState(service);
+    return state && html`<td role="cell" class="absent">${drawShape(state.shape)}${state.text}</td>`;
 }
 
 /**

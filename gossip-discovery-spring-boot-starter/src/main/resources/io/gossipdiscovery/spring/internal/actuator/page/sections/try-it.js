@@ -23,7 +23,6 @@ export function canTry({ cluster, query, rollouts, now }) {
     const isNew = members.every(member => now - member.started < HOUR);
     const isCalm =
         !cluster.absent.length &&
-        !cluster.sites.length &&
         !rollouts.length &&
         instances.every(it => it.service === self.services[0] || STATES[it.state].isUp || it.state === 'STARTING');
     return cluster.isOnOneMachine && isSmall && isNew && isCalm && !query && self.services.length > 0;
