@@ -2,6 +2,7 @@ package io.gossipdiscovery.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,23 @@ class ServicesOnThePageTest {
 
         browser.search("visits");
         browser.await(ALARM, "visits has no instance. Since");
+        assertThat(browser.consoleMessages()).isEmpty();
+    }
+
+    @Test
+    void eachProgramOfAnAgentHasItsOwnPanel() {
+        cluster.start("stock", "5.0.3", 1, 1);
+        Instance db = Instance.of("db", "db-1", "127.0.0.1", 5432).withMetadata("management.port", "-1");
+        cluster.register("stock-1", db.withStatus(InstanceStatus.DOWN));
+        browser.open(cluster.url("/actuator/gossip"));
+        browser.await(".large-tiles", "db-1");
+
+        browser.click(".large-tiles [data-show='stock-1']");
+        browser.await("#panel-title", "stock-1 is up");
+        browser.click("[data-close]");
+        browser.click(".large-tiles [data-show='db-1']");
+        browser.await("#panel-title", "db-1 is down");
+
         assertThat(browser.consoleMessages()).isEmpty();
     }
 

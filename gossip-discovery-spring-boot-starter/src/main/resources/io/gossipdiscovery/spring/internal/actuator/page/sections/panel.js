@@ -53,7 +53,9 @@ export function drawPanel(view) {
  */
 function explain(view) {
     const { cluster, shown, now } = view;
-    const it = cluster.instances.find(other => [other.name, other.member.name].includes(shown));
+    // A member has the name of its first instance, and may run others.
+    const it = cluster.instances.find(other => other.name === shown)
+        ?? cluster.instances.find(other => other.member.name === shown);
     if (!it) {
         return explainFormerMember(shown, cluster);
     }
