@@ -35,6 +35,7 @@ class LazyInitializationTest {
             "gossip.webFluxGatewayFilter",
             "gossip.serviceBalancers",
             "gossip.balancerMeters",
+            "gossip.webClientLbScheme",
             "gossip.webClientFilter");
 
     private final Applications applications = new Applications(Applications.LOAD_BALANCER);

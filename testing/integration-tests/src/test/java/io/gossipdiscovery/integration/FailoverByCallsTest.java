@@ -23,38 +23,49 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.Disposable;
 
-/** Which calls of each client and gateway count as failures of the instance. */
+/** Each client and gateway calls a service that also runs in the sites us and ap, in that order. */
 @TestInstance(Lifecycle.PER_CLASS)
-class CallOutcomesTest {
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class FailoverByCallsTest {
     private static final int CALLS = 20;
+
+    /** After this many faults in a row, a priority loses its calls. */
+    private static final int FAULTS = 7;
 
     private final Callers callers = new Callers(Applications.LOAD_BALANCER);
 
     /** They stay open, so that no later case gets a port that the callers remember. */
     private final List<Backend> backends = new ArrayList<>();
 
-    private Backend backend;
+    private Backend here;
+    private Backend us;
+    private Backend ap;
 
     @BeforeEach
     void start() throws IOException {
-        backend = Backend.plain();
-        backends.add(backend);
+        here = Backend.plain();
+        us = Backend.plain();
+        ap = Backend.plain();
+        backends.addAll(List.of(here, us, ap));
     }
 
     @AfterAll
     void close() throws IOException {
         callers.close();
-        for (Backend it : backends) {
-            it.close();
+        for (Backend backend : backends) {
+            backend.close();
         }
     }
 
@@ -64,63 +75,90 @@ class CallOutcomesTest {
 
     @ParameterizedTest
     @MethodSource("clients")
-    void declinedRequestsAreNoFailures(String client) {
-        Caller caller = register(client);
-        backend.answerWith("404 Not Found");
+    void callsLeaveASiteWhoseIngressAnswers502(String client) {
+        Caller caller = register(client, false);
+        us.answerWith("502 Bad Gateway");
+
+        long failed = IntStream.range(0, CALLS)
+                .filter(i -> !caller.succeeds("http", "POST", ""))
+                .count();
+
+        // One more call may be a trial of the failing site.
+        assertThat(failed).isBetween(1L, FAULTS + 1L);
+        assertThat(us.arrivals.size() + ap.arrivals.size())
+                .as("no request is repeated")
+                .isEqualTo(CALLS);
+        assertThat(ap.arrivals).allMatch(it -> it.headers().contains("gossip-failover: " + SERVICE));
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void declinedRequestsStayHereAndHaveNoHeader(String client) {
+        Caller caller = register(client, true);
+        here.answerWith("404 Not Found");
 
         IntStream.range(0, CALLS).forEach(i -> caller.succeeds("http", "GET", ""));
 
-        assertThat(backend.arrivals).hasSize(CALLS);
-        assertThat(statistics(caller.application()).failures()).isZero();
+        assertThat(here.arrivals)
+                .hasSize(CALLS)
+                .noneMatch(it -> it.headers().toString().contains("gossip"));
     }
 
     @Test
-    void callsThatATimeLimiterCancelsAreFailures() {
-        Caller caller = register("WebClient on Reactor");
+    void callsThatATimeLimiterCancelsCauseAFailover() {
+        Caller caller = register("WebClient on Reactor", true);
         caller.forgetEarlierCalls(); // compared with their answers, these calls are cancelled early
         ConfigurableApplicationContext application = caller.application();
         WebClient client = application.getBean(WebClient.Builder.class).build();
-        backend.neverAnswer();
+        here.neverAnswer();
 
-        for (int i = 1; i <= CALLS; i++) {
+        for (int i = 1; i <= FAULTS; i++) {
             Disposable call = client.get()
                     .uri("http://" + SERVICE)
                     .retrieve()
                     .toBodilessEntity()
                     .subscribe();
             int arrived = i;
-            until(() -> backend.arrivals.size() == arrived);
+            until(() -> here.arrivals.size() == arrived);
             call.dispose();
         }
 
-        assertThat(statistics(application).running()).isZero();
-        assertThat(statistics(application).failures()).isEqualTo(CALLS);
+        assertThat(statistics(application, here).running()).isZero();
+        assertThat(statistics(application, here).failures()).isEqualTo(FAULTS);
+        assertThat(application
+                        .getBean(ServiceBalancers.class)
+                        .select(application.getBean(GossipNode.class).catalog(), SERVICE, System.nanoTime())
+                        .failover())
+                .hasValueSatisfying(it -> assertThat(it.shares()).containsOnlyKeys("us"));
     }
 
     @Test
-    void clientsThatHangUpOnTheGatewayCauseNoFailures() throws IOException {
-        ConfigurableApplicationContext gateway = register("WebFlux gateway").application();
-        backend.neverAnswer();
+    void clientsThatHangUpOnTheGatewayCauseNoFailover() throws IOException {
+        ConfigurableApplicationContext gateway =
+                register("WebFlux gateway", true).application();
+        here.neverAnswer();
 
         for (int i = 1; i <= CALLS; i++) {
             try (Socket client = new Socket("127.0.0.1", Integer.parseInt(Applications.port(gateway)))) {
                 client.getOutputStream()
                         .write("GET /http HTTP/1.1\r\nHost: gateway\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
                 int arrived = i;
-                until(() -> backend.arrivals.size() == arrived);
+                until(() -> here.arrivals.size() + us.arrivals.size() == arrived);
             }
             int ended = i;
-            until(() -> statistics(gateway).calls() == ended);
+            until(() -> !us.arrivals.isEmpty() || statistics(gateway, here).calls() == ended);
         }
 
-        assertThat(statistics(gateway).failures()).isZero();
-        assertThat(statistics(gateway).running()).isZero();
+        assertThat(us.arrivals).isEmpty();
+        assertThat(statistics(gateway, here).running()).isZero();
     }
 
+    /** Runs first, because calls return only gradually after the failover of another case. */
+    @Order(1)
     @ParameterizedTest
     @MethodSource("servletGateways")
-    void malformedUploadsToAGatewayCauseNoFailures(String name) throws IOException {
-        Caller caller = register(name);
+    void malformedUploadsToAGatewayCauseNoFailover(String name) throws IOException {
+        Caller caller = register(name, true);
         assertThat(caller.succeeds("http", "POST", "well-formed")).isTrue();
         int port = Integer.parseInt(Applications.port(caller.application()));
         String request =
@@ -133,15 +171,15 @@ class CallOutcomesTest {
             }
         }
 
-        assertThat(statistics(caller.application()).calls()).isGreaterThan(1);
-        assertThat(statistics(caller.application()).failures()).isZero();
+        assertThat(statistics(caller.application(), here).calls()).isGreaterThan(FAULTS);
+        assertThat(statistics(caller.application(), us).calls()).isZero();
     }
 
     Stream<String> servletGateways() {
         return clients().filter(it -> it.contains("gateway") && !it.contains("WebFlux"));
     }
 
-    private CallStatistics statistics(ConfigurableApplicationContext caller) {
+    private static CallStatistics statistics(ConfigurableApplicationContext caller, Backend backend) {
         return caller.getBean(ServiceBalancers.class)
                 .balancer(SERVICE)
                 .orElseThrow()
@@ -151,16 +189,22 @@ class CallOutcomesTest {
                 .get(new Target("127.0.0.1", backend.port()));
     }
 
-    private Caller register(String client) {
+    private Caller register(String client, boolean runsHere) {
         Caller caller = callers.byName.get(client);
         GossipDiscovery node = caller.application().getBean(GossipNode.class).discovery();
-        List<Instance> local = List.of(Instance.of(SERVICE, "only", "127.0.0.1", backend.port()));
-        node.replace(List.of(local.get(0).key()), local);
+        List<Instance> local = runsHere ? List.of(instance("here", here)) : List.of();
+        node.replace(List.of(instance("here", here).key()), local);
+        Sites.importIngress(node, "us", 0, instance("ingress", us));
+        Sites.importIngress(node, "ap", 1, instance("ingress", ap));
         until(() -> node.catalog().all(SERVICE).stream()
                 .map(it -> it.instance())
                 .toList()
                 .equals(local));
         return caller;
+    }
+
+    private static Instance instance(String id, Backend backend) {
+        return Instance.of(SERVICE, id, "127.0.0.1", backend.port());
     }
 
     private static void until(Callable<Boolean> condition) {
