@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.integration.Callers.Caller;
 import io.gossipdiscovery.internal.calls.balancer.CallStatistics;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
@@ -35,7 +38,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.Disposable;
 
-/** Each client and gateway calls a service that also runs in the sites us and ap, in that order. */
+/** Each client and gateway calls a service that has one healthy instance and one last resort. */
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FailoverByCallsTest {
@@ -49,16 +52,14 @@ class FailoverByCallsTest {
     /** They stay open, so that no later case gets a port that the callers remember. */
     private final List<Backend> backends = new ArrayList<>();
 
-    private Backend here;
-    private Backend us;
-    private Backend ap;
+    private Backend healthy;
+    private Backend spare;
 
     @BeforeEach
     void start() throws IOException {
-        here = Backend.plain();
-        us = Backend.plain();
-        ap = Backend.plain();
-        backends.addAll(List.of(here, us, ap));
+        healthy = Backend.plain();
+        spare = Backend.plain();
+        backends.addAll(List.of(healthy, spare));
     }
 
     @AfterAll
@@ -75,42 +76,39 @@ class FailoverByCallsTest {
 
     @ParameterizedTest
     @MethodSource("clients")
-    void callsLeaveASiteWhoseIngressAnswers502(String client) {
-        Caller caller = register(client, false);
-        us.answerWith("502 Bad Gateway");
+    void callsLeaveAnInstanceThatAnswers502(String client) {
+        Caller caller = register(client);
+        healthy.answerWith("502 Bad Gateway");
 
         long failed = IntStream.range(0, CALLS)
                 .filter(i -> !caller.succeeds("http", "POST", ""))
                 .count();
 
-        // One more call may be a trial of the failing site.
+        // One more call may be a trial of the failing instance.
         assertThat(failed).isBetween(1L, FAULTS + 1L);
-        assertThat(us.arrivals.size() + ap.arrivals.size())
+        assertThat(healthy.arrivals.size() + spare.arrivals.size())
                 .as("no request is repeated")
                 .isEqualTo(CALLS);
-        assertThat(ap.arrivals).allMatch(it -> it.headers().contains("gossip-failover: " + SERVICE));
     }
 
     @ParameterizedTest
     @MethodSource("clients")
-    void declinedRequestsStayHereAndHaveNoHeader(String client) {
-        Caller caller = register(client, true);
-        here.answerWith("404 Not Found");
+    void declinedRequestsCauseNoFailover(String client) {
+        Caller caller = register(client);
+        healthy.answerWith("404 Not Found");
 
         IntStream.range(0, CALLS).forEach(i -> caller.succeeds("http", "GET", ""));
 
-        assertThat(here.arrivals)
-                .hasSize(CALLS)
-                .noneMatch(it -> it.headers().toString().contains("gossip"));
+        assertThat(healthy.arrivals).hasSize(CALLS);
     }
 
     @Test
     void callsThatATimeLimiterCancelsCauseAFailover() {
-        Caller caller = register("WebClient on Reactor", true);
+        Caller caller = register("WebClient on Reactor");
         caller.forgetEarlierCalls(); // compared with their answers, these calls are cancelled early
         ConfigurableApplicationContext application = caller.application();
         WebClient client = application.getBean(WebClient.Builder.class).build();
-        here.neverAnswer();
+        healthy.neverAnswer();
 
         for (int i = 1; i <= FAULTS; i++) {
             Disposable call = client.get()
@@ -119,38 +117,36 @@ class FailoverByCallsTest {
                     .toBodilessEntity()
                     .subscribe();
             int arrived = i;
-            until(() -> here.arrivals.size() == arrived);
+            until(() -> healthy.arrivals.size() == arrived);
             call.dispose();
         }
 
-        assertThat(statistics(application, here).running()).isZero();
-        assertThat(statistics(application, here).failures()).isEqualTo(FAULTS);
-        assertThat(application
-                        .getBean(ServiceBalancers.class)
-                        .select(application.getBean(GossipNode.class).catalog(), SERVICE, System.nanoTime())
-                        .failover())
-                .hasValueSatisfying(it -> assertThat(it.shares()).containsOnlyKeys("us"));
+        assertThat(statistics(application, healthy).running()).isZero();
+        assertThat(statistics(application, healthy).failures()).isEqualTo(FAULTS);
+        Catalog catalog = application.getBean(GossipNode.class).catalog();
+        Selection selection = application.getBean(ServiceBalancers.class).select(catalog, SERVICE, System.nanoTime());
+        assertThat(selection.instances()).map(Instance::port).containsExactly(spare.port());
     }
 
     @Test
     void clientsThatHangUpOnTheGatewayCauseNoFailover() throws IOException {
-        ConfigurableApplicationContext gateway =
-                register("WebFlux gateway", true).application();
-        here.neverAnswer();
+        ConfigurableApplicationContext gateway = register("WebFlux gateway").application();
+        healthy.neverAnswer();
 
         for (int i = 1; i <= CALLS; i++) {
             try (Socket client = new Socket("127.0.0.1", Integer.parseInt(Applications.port(gateway)))) {
                 client.getOutputStream()
                         .write("GET /http HTTP/1.1\r\nHost: gateway\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
                 int arrived = i;
-                until(() -> here.arrivals.size() + us.arrivals.size() == arrived);
+                until(() -> healthy.arrivals.size() + spare.arrivals.size() == arrived);
             }
             int ended = i;
-            until(() -> !us.arrivals.isEmpty() || statistics(gateway, here).calls() == ended);
+            until(() ->
+                    !spare.arrivals.isEmpty() || statistics(gateway, healthy).calls() == ended);
         }
 
-        assertThat(us.arrivals).isEmpty();
-        assertThat(statistics(gateway, here).running()).isZero();
+        assertThat(spare.arrivals).isEmpty();
+        assertThat(statistics(gateway, healthy).running()).isZero();
     }
 
     /** Runs first, because calls return only gradually after the failover of another case. */
@@ -158,7 +154,7 @@ class FailoverByCallsTest {
     @ParameterizedTest
     @MethodSource("servletGateways")
     void malformedUploadsToAGatewayCauseNoFailover(String name) throws IOException {
-        Caller caller = register(name, true);
+        Caller caller = register(name);
         assertThat(caller.succeeds("http", "POST", "well-formed")).isTrue();
         int port = Integer.parseInt(Applications.port(caller.application()));
         String request =
@@ -171,8 +167,8 @@ class FailoverByCallsTest {
             }
         }
 
-        assertThat(statistics(caller.application(), here).calls()).isGreaterThan(FAULTS);
-        assertThat(statistics(caller.application(), us).calls()).isZero();
+        assertThat(statistics(caller.application(), healthy).calls()).isGreaterThan(FAULTS);
+        assertThat(statistics(caller.application(), spare).calls()).isZero();
     }
 
     Stream<String> servletGateways() {
@@ -189,17 +185,16 @@ class FailoverByCallsTest {
                 .get(new Target("127.0.0.1", backend.port()));
     }
 
-    private Caller register(String client, boolean runsHere) {
+    private Caller register(String client) {
         Caller caller = callers.byName.get(client);
         GossipDiscovery node = caller.application().getBean(GossipNode.class).discovery();
-        List<Instance> local = runsHere ? List.of(instance("here", here)) : List.of();
-        node.replace(List.of(instance("here", here).key()), local);
-        Sites.importIngress(node, "us", 0, instance("ingress", us));
-        Sites.importIngress(node, "ap", 1, instance("ingress", ap));
+        List<Instance> both =
+                List.of(instance("a", healthy), instance("b", spare).withStatus(InstanceStatus.DRAINING));
+        node.replace(both.stream().map(Instance::key).toList(), both);
         until(() -> node.catalog().all(SERVICE).stream()
                 .map(it -> it.instance())
                 .toList()
-                .equals(local));
+                .equals(both));
         return caller;
     }
 

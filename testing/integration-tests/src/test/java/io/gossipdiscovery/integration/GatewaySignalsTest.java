@@ -4,8 +4,11 @@ import static io.gossipdiscovery.integration.Http.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
@@ -95,9 +98,12 @@ class GatewaySignalsTest {
     }
 
     @Test
-    void uploadsThatStallAreNoFailuresOfTheInstance() throws IOException {
-        int port = backend().port();
-        register("uploads", port);
+    void uploadsThatStallCauseNoFailover() throws IOException {
+        register("uploads", backend().port());
+        GossipDiscovery node = gateway.getBean(GossipNode.class).discovery();
+        node.register(
+                Instance.of("uploads", "spare", "127.0.0.1", backend().port()).withStatus(InstanceStatus.DRAINING));
+        await().atMost(LIMIT).until(() -> node.catalog().all("uploads").size() == 2);
 
         for (int i = 0; i < 10; i++) {
             try (Socket client = new Socket("127.0.0.1", Integer.parseInt(Applications.port(gateway)))) {
@@ -109,15 +115,9 @@ class GatewaySignalsTest {
             }
         }
 
-        assertThat(gateway.getBean(ServiceBalancers.class)
-                        .balancer("uploads")
-                        .orElseThrow()
-                        .balancer()
-                        .snapshot(System.nanoTime())
-                        .statistics()
-                        .get(new Target("127.0.0.1", port))
-                        .failures())
-                .isZero();
+        Selection selection =
+                gateway.getBean(ServiceBalancers.class).select(node.catalog(), "uploads", System.nanoTime());
+        assertThat(selection.instances()).map(Instance::id).hasSize(1).doesNotContain("spare");
     }
 
     private Backend backend() throws IOException {
