@@ -159,8 +159,8 @@ final class PeerSearch {
     /**
      * Returns the problem of a node that has not joined. A rejection is one at once. Silence becomes one later.
      *
-     * <p>The default ports are silent whenever an application runs alone, which is no problem. A rejection from there is
-     * only a warning, because it may come from another project on this machine.
+     * <p>The default ports are silent whenever an application runs alone, which is no problem. A rejection from there
+     * is only a warning, because it may come from another project on this machine.
      */
     Optional<Problem> problem(long nowNanos) {
         for (Address seed : addresses()) {

@@ -34,7 +34,7 @@ class ProblemsOnThePageTest {
         cluster.start("edge", "1.0.0", 1, 1);
         cluster.start("reports", "1.0.0", 1, 1);
         cluster.start("stock", "5.0.3", 1, 2);
-        // Nobody may check its port, so it stays a last resort after its agent has died.
+        // This instance forbids port checks, so it stays a last resort after its agent has died.
         Instance billing =
                 Instance.of("billing", "billing-1", "10.9.0.1", 80).withMetadata(Map.of(Instance.PROBE, "false"));
         cluster.register("agent-1", billing);

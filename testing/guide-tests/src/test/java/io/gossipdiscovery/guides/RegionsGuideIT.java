@@ -26,6 +26,8 @@ class RegionsGuideIT extends GuideWalkthrough {
     /** A caller pauses for 40 ms after each call, so these calls take more than two minutes. */
     private static final int CALLS_DURING_THE_CUT = 3000;
 
+    private static final String DEATH = "declared dead";
+
     private Region eu;
     private Region us;
 
@@ -55,7 +57,7 @@ class RegionsGuideIT extends GuideWalkthrough {
 
         Stream.of(eu, us)
                 .flatMap(it -> Stream.concat(it.orders.stream(), Stream.of(it.caller)))
-                .forEach(it -> assertThat(it.output()).doesNotContain("declared dead"));
+                .forEach(it -> assertThat(it.output()).doesNotContain(DEATH));
     }
 
     private void duringAndAfterACut() {
@@ -78,6 +80,7 @@ class RegionsGuideIT extends GuideWalkthrough {
         eu.orders.parallelStream().forEach(Server::kill);
         print("the kill until calls reach the other region", us.awaitCallFrom(eu.caller, killed) - killed);
         eu.caller.awaitAnswersFrom(us.origins());
+        eu.caller.awaitLine(DEATH, killed);
         assertThat(eu.listed("payments")).as("the filtered service").isEmpty();
 
         long started = eu.start(1, "orders").awaitLine("Started Application", killed);

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -260,6 +262,45 @@ class OwnRulesTest {
         backends.get("zoned-and-failing").forEach(it -> it.answerWith("500 Internal Server Error"));
 
         assertThat(call(ours, "zoned-and-failing").get(0)).isBetween(CALLS - 10, CALLS - 2);
+    }
+
+    @Test
+    void anOwnBalancerGetsNoLastResortWhileThereIsAHealthyInstance() throws IOException {
+        try (Backend spare = Backend.plain()) {
+            Instance lastResort = addLastResort("own", spare);
+
+            assertThat(call(ours, "own")).containsOnly(CALLS / 3);
+            assertThat(spare.arrivals).isEmpty();
+
+            ours.getBean(GossipNode.class).discovery().deregister(lastResort);
+        }
+    }
+
+    @Test
+    void anOwnSupplierGetsTheLastResortOnceNoHealthyInstanceIsLeft() throws IOException {
+        try (Backend spare = Backend.plain()) {
+            GossipDiscovery node = ours.getBean(GossipNode.class).discovery();
+            List<Instance> healthy = node.select("asynchronous").instances();
+            Instance lastResort = addLastResort("asynchronous", spare);
+            healthy.forEach(node::deregister);
+            await().atMost(LIMIT).until(() -> node.catalog().all("asynchronous").size() == 1);
+
+            call(ours, "asynchronous");
+
+            assertThat(spare.arrivals).hasSize(CALLS);
+            node.replace(List.of(lastResort.key()), healthy);
+            await().atMost(LIMIT)
+                    .until(() -> node.select("asynchronous").instances().equals(healthy));
+        }
+    }
+
+    private Instance addLastResort(String service, Backend backend) {
+        GossipDiscovery node = ours.getBean(GossipNode.class).discovery();
+        Instance instance =
+                Instance.of(service, "spare", "127.0.0.1", backend.port()).withStatus(InstanceStatus.DRAINING);
+        node.register(instance);
+        await().atMost(LIMIT).until(() -> node.catalog().all(service).size() == 4);
+        return instance;
     }
 
     private List<Integer> call(ConfigurableApplicationContext caller, String service) {

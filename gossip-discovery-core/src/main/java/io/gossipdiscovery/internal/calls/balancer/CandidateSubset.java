@@ -4,8 +4,7 @@ package io.gossipdiscovery.internal.calls.balancer;
 public enum CandidateSubset {
     /**
      * The highest-priority instances to which the caller can connect. If none is left, the next priority takes their
-     * place. This list suits a load balancer that treats all
-     * instances equally.
+     * place. This list suits a load balancer that treats all instances equally.
      */
     PREFERRED,
     /** The instances of all priorities, including those to which the caller cannot connect. */

@@ -3,7 +3,6 @@ package io.gossipdiscovery.cli.internal.node;
 import static io.gossipdiscovery.cli.internal.command.TestCluster.await;
 import static io.gossipdiscovery.internal.transport.TcpProbe.Result.ACCEPTED;
 import static io.gossipdiscovery.internal.transport.TcpProbe.Result.NO_REPLY;
-import static io.gossipdiscovery.internal.transport.TcpProbe.Result.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -25,6 +24,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import picocli.CommandLine;
 
 class FixedAddressServiceTest {
@@ -106,22 +107,21 @@ class FixedAddressServiceTest {
         assertThat(first.select("db").entries()).map(CatalogEntry::node).containsExactly(first.self());
     }
 
-    @Test
-    void aSilentServiceIsALastResortForALimitedTime() {
+    @ParameterizedTest
+    @EnumSource(names = {"ACCEPTED", "REFUSED", "NO_REPLY"})
+    void aSilentServiceIsALastResortForALimitedTime(TcpProbe.Result next) {
         FixedAddressService service = service(first, DB);
-        for (TcpProbe.Result end : List.of(ACCEPTED, REFUSED, NO_REPLY)) {
-            report(service, ACCEPTED, first);
-            for (int i = 0; i < FixedAddressService.LAST_RESORT_CHECKS; i++) {
-                report(service, NO_REPLY, first);
-            }
-            awaitStatus(InstanceStatus.DRAINING);
-            assertThat(second.select("db").instances()).hasSize(1);
-
-            report(service, end, first);
-
-            List<InstanceStatus> expected = end == ACCEPTED ? List.of(InstanceStatus.UP) : List.of();
-            assertThat(first.registered()).map(Instance::status).isEqualTo(expected);
+        report(service, ACCEPTED, first);
+        for (int i = 0; i < FixedAddressService.LAST_RESORT_CHECKS; i++) {
+            report(service, NO_REPLY, first);
         }
+        awaitStatus(InstanceStatus.DRAINING);
+        assertThat(second.select("db").instances()).hasSize(1);
+
+        report(service, next, first);
+
+        List<InstanceStatus> expected = next == ACCEPTED ? List.of(InstanceStatus.UP) : List.of();
+        assertThat(first.registered()).map(Instance::status).isEqualTo(expected);
     }
 
     @Test
