@@ -72,32 +72,10 @@
             <artifactId>spring-webmvc</artifactId>
             <optional>true</optional>
         </dependency>
-        <dependency>
-            <groupId>io.github.openfeign</groupId>
-            <artifactId>feign-core</artifactId>
-            <optional>true</optional>
-        </dependency>
-        <dependency>
-            <groupId>org.springframework.cloud</groupId>
-            <artifactId>spring-cloud-openfeign-core</artifactId>
-            <optional>true</optional>
-        </dependency>
         <!-- Turned off in our tests by application.properties. The integration tests use it. -->
         <dependency>
             <groupId>org.springframework.cloud</groupId>
             <artifactId>spring-cloud-gateway-server-webflux</artifactId>
-            <optional>true</optional>
-            <exclusions>
-                <exclusion>
-                    <groupId>*</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
-        </dependency>
-        <!-- Only to compile: Surefire leaves it out. The integration tests use it. -->
-        <dependency>
-            <groupId>org.springframework.cloud</groupId>
-            <artifactId>spring-cloud-gateway-server-webmvc</artifactId>
             <optional>true</optional>
             <exclusions>
                 <exclusion>
@@ -182,11 +160,6 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <groupId>org.springframework.cloud</groupId>
-            <artifactId>spring-cloud-starter-openfeign</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
             <groupId>io.micrometer</groupId>
             <artifactId>micrometer-registry-prometheus</artifactId>
             <scope>test</scope>
@@ -225,7 +198,6 @@
                 <configuration>
                     <forkCount>${test.forks}</forkCount>
                     <classpathDependencyExcludes>
-                        <exclude>org.springframework.cloud:spring-cloud-gateway-server-webmvc</exclude>
                         <exclude>org.springframework.cloud:spring-cloud-config-client</exclude>
                         <exclude>jakarta.validation:jakarta.validation-api</exclude>
                     </classpathDependencyExcludes>

@@ -36,6 +36,11 @@
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-spring-boot-starter</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-calls</artifactId>
+            <scope>runtime</scope>
+        </dependency>
     </dependencies>
 
     <profiles>
@@ -55,6 +60,24 @@
                                 </goals>
                                 <configuration>
                                     <finalName>gossip</finalName>
+                                    <attach>false</attach>
+                                    <classifier>app</classifier>
+                                    <excludes>
+                                        <exclude>
+                                            <groupId>io.gossipdiscovery</groupId>
+                                            <artifactId>gossip-discovery-calls</artifactId>
+                                        </exclude>
+                                    </excludes>
+                                </configuration>
+                            </execution>
+                            <!-- With the module for calls, for the benchmark of its load balancer. -->
+                            <execution>
+                                <id>calls</id>
+                                <goals>
+                                    <goal>repackage</goal>
+                                </goals>
+                                <configuration>
+                                    <finalName>calls</finalName>
                                     <attach>false</attach>
                                     <classifier>app</classifier>
                                 </configuration>

@@ -43,6 +43,10 @@
                     <groupId>io.gossipdiscovery</groupId>
                     <artifactId>gossip-discovery-spring-boot-starter</artifactId>
                 </exclusion>
+                <exclusion>
+                    <groupId>io.gossipdiscovery</groupId>
+                    <artifactId>gossip-discovery-calls</artifactId>
+                </exclusion>
             </exclusions>
         </dependency>
         <dependency>

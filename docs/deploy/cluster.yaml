@@ -23,10 +23,6 @@ data:
   SEEDS: dns:shop-gossip,dns:shop-gossip.shop.svc
   JOIN_READYSEEDS: dns:shop-gossip-ready,dns:shop-gossip-ready.shop.svc
   SECURITY_KEYFILE: /etc/gossip/key
-  # Adds outlier detection, ejection, the fallback and the counts of calls.
-  LOADBALANCER_ENABLED: "true"
-  # If gossip has no usable instance, a call goes to the Service of that name. Add the port unless it is 80, and write https for TLS.
-  LOADBALANCER_FALLBACK: http://{service}
 ---
 apiVersion: v1
 kind: Service

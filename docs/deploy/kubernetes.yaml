@@ -85,7 +85,7 @@ spec:
             secretName: shop-gossip
             defaultMode: 0440
 ---
-# For callers without the starter, and as the fallback of those with it.
+# For callers without the starter, and for those that have a fallback.
 apiVersion: v1
 kind: Service
 metadata:

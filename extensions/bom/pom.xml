@@ -55,6 +55,11 @@
             </dependency>
             <dependency>
                 <groupId>io.gossipdiscovery</groupId>
+                <artifactId>gossip-discovery-calls</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.gossipdiscovery</groupId>
                 <artifactId>gossip-discovery-migration</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -31,6 +31,10 @@
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-core</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-calls</artifactId>
+        </dependency>
         <!-- The application's transport brings it. All jars of gRPC must have the same version. -->
         <dependency>
             <groupId>io.grpc</groupId>

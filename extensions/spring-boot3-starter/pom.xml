@@ -117,29 +117,8 @@
             <optional>true</optional>
         </dependency>
         <dependency>
-            <groupId>io.github.openfeign</groupId>
-            <artifactId>feign-core</artifactId>
-            <optional>true</optional>
-        </dependency>
-        <dependency>
-            <groupId>org.springframework.cloud</groupId>
-            <artifactId>spring-cloud-openfeign-core</artifactId>
-            <optional>true</optional>
-        </dependency>
-        <dependency>
             <groupId>org.springframework.cloud</groupId>
             <artifactId>spring-cloud-gateway-server</artifactId>
-            <optional>true</optional>
-            <exclusions>
-                <exclusion>
-                    <groupId>*</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
-        </dependency>
-        <dependency>
-            <groupId>org.springframework.cloud</groupId>
-            <artifactId>spring-cloud-gateway-server-mvc</artifactId>
             <optional>true</optional>
             <exclusions>
                 <exclusion>
@@ -198,11 +177,6 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <groupId>org.springframework.cloud</groupId>
-            <artifactId>spring-cloud-starter-openfeign</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
             <groupId>io.micrometer</groupId>
             <artifactId>micrometer-registry-prometheus</artifactId>
             <scope>test</scope>
@@ -247,7 +221,6 @@
                     <forkCount>3</forkCount>
                     <classpathDependencyExcludes>
                         <exclude>com.google.code.findbugs:jsr305</exclude>
-                        <exclude>org.springframework.cloud:spring-cloud-gateway-server-mvc</exclude>
                         <exclude>org.springframework.cloud:spring-cloud-config-client</exclude>
                         <exclude>jakarta.validation:jakarta.validation-api</exclude>
                     </classpathDependencyExcludes>

@@ -7,7 +7,7 @@ const references = (...names) => names.map((name) => link(`docs/reference/${name
 
 const sidebar = [
     { text: 'Begin', items: [{ text: 'Overview', link: '/' }, ...guides('start', 'kubernetes', 'migrate', 'how-it-works', 'glossary')] },
-    { text: 'Develop', items: guides('calling-services', 'configure', 'test', 'events', 'grpc', 'plain-java') },
+    { text: 'Develop', items: guides('calling-services', 'calls', 'configure', 'test', 'events', 'grpc', 'plain-java') },
     { text: 'Run', items: guides('deploy', 'release', 'secure', 'operate', 'command-line', 'troubleshooting', 'upgrade', 'other-languages') },
     {
         text: 'Reference',

@@ -13,7 +13,7 @@
     <artifactId>boot3-tests</artifactId>
 
     <name>boot3-tests</name>
-    <description>Runs integration tests, and the tests of the extensions for tests and migration, on Spring Boot 3.</description>
+    <description>Runs integration tests, and the tests of the extensions for calls, tests and migration, on Spring Boot 3.</description>
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.boot3</automatic.module.name>
@@ -24,7 +24,7 @@
             **/Applications.java,**/Backend.java,**/BootLine.java,**/CallerApplications.java,**/Callers.java,**/Certificate.java,**/Http.java,
             **/RestartingApplication.java,**/ShopApplication.java,**/ImpostorTest.java,**/OutlierInstanceTest.java,**/OwnRulesTest.java,
             **/AdminServerTest.java,**/GatewaySignalsTest.java,**/ChecklistTest.java,
-            **/ServedRequestsTest.java,**/LostInstanceTest.java,**/StoreProcess.java,
+            **/ServedRequestsTest.java,**/MissingServiceTest.java,**/LostInstanceTest.java,**/StoreProcess.java,
             **/GuidePropertiesTest.java,**/PriceChanged.java,test/resources/**</boot3.included>
     </properties>
 
@@ -46,6 +46,11 @@
         </dependency>
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-calls</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-migration</artifactId>
             <scope>test</scope>
         </dependency>
@@ -62,6 +67,11 @@
         <dependency>
             <groupId>com.github.ben-manes.caffeine</groupId>
             <artifactId>caffeine</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.micrometer</groupId>
+            <artifactId>micrometer-registry-prometheus</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -170,7 +180,12 @@
                                 <copy todir="${project.build.directory}/copied/test/java">
                                     <fileset dir="${project.basedir}/../../extensions/test/src/test/java" includes="**/spring/**"/>
                                     <fileset dir="${project.basedir}/../../extensions/migration/src/test/java"/>
+                                    <!-- Spring Framework 6 has no API versions. The others need the files and the class path of their own module. -->
+                                    <fileset dir="${project.basedir}/../../extensions/calls/src/test/java" includes="**/spring/**"
+                                             excludes="**/ApiVersionTest.java,**/ArchitectureTest.java,**/MetricsDocsTest.java,**/OptionalJarsTest.java,**/*Benchmark.java"/>
                                 </copy>
+                                <replace dir="${project.build.directory}/copied/test/java" encoding="UTF-8" includes="**/spring/calls/**"
+                                         replacefilterfile="${project.basedir}/../../extensions/spring-boot3-starter/moved-classes.properties"/>
                             </target>
                         </configuration>
                     </execution>
@@ -212,6 +227,8 @@
                         <EUREKA_CLIENT_ENABLED>false</EUREKA_CLIENT_ENABLED>
                         <SPRING_CLOUD_GATEWAY_SERVER_WEBFLUX_ENABLED>false</SPRING_CLOUD_GATEWAY_SERVER_WEBFLUX_ENABLED>
                         <SPRING_CLOUD_GATEWAY_SERVER_WEBMVC_ENABLED>false</SPRING_CLOUD_GATEWAY_SERVER_WEBMVC_ENABLED>
+                        <!-- An application runs without the module for calls, unless its test clears this property. -->
+                        <SPRING_AUTOCONFIGURE_EXCLUDE>io.gossipdiscovery.spring.calls.GossipCallsAutoConfiguration</SPRING_AUTOCONFIGURE_EXCLUDE>
                     </environmentVariables>
                 </configuration>
                 <executions>

@@ -27,6 +27,11 @@
         </dependency>
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-calls</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-test</artifactId>
             <scope>test</scope>
         </dependency>

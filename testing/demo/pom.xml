@@ -38,6 +38,11 @@
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>processes</artifactId>
         </dependency>
+        <!-- The sample has the starter alone. The demonstration adds this jar to its processes. -->
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-calls</artifactId>
+        </dependency>
         <dependency>
             <groupId>jakarta.servlet</groupId>
             <artifactId>jakarta.servlet-api</artifactId>

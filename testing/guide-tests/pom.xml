@@ -74,6 +74,11 @@
         </dependency>
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-calls</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-spring-cloud-bus</artifactId>
             <scope>test</scope>
         </dependency>

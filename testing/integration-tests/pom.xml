@@ -25,6 +25,12 @@
             <artifactId>gossip-discovery-spring-boot-starter</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- Applications leaves it out unless a test asks for it. -->
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-calls</artifactId>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-spring-cloud-bus</artifactId>

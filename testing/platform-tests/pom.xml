@@ -53,6 +53,12 @@
             <artifactId>processes</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- Not part of shop.jar. Only one of the images adds it, see Image. -->
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-calls</artifactId>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>org.assertj</groupId>
             <artifactId>assertj-core</artifactId>

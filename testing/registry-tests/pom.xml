@@ -26,6 +26,11 @@
         </dependency>
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-calls</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-bridge</artifactId>
             <scope>test</scope>
         </dependency>
@@ -109,6 +114,10 @@
                         <spring-cloud.version>${spring-cloud.version}</spring-cloud.version>
                         <maven.repo.local>${settings.localRepository}</maven.repo.local>
                     </systemPropertyVariables>
+                    <!-- An application runs without the module for calls, unless its test clears this property. -->
+                    <environmentVariables>
+                        <SPRING_AUTOCONFIGURE_EXCLUDE>io.gossipdiscovery.spring.calls.GossipCallsAutoConfiguration</SPRING_AUTOCONFIGURE_EXCLUDE>
+                    </environmentVariables>
                 </configuration>
             </plugin>
         </plugins>

@@ -17,8 +17,6 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.gossipdiscovery.config.DisseminationMode;
-import io.gossipdiscovery.internal.catalog.PriorityOrder;
-import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.messaging.EventsLost;
 import io.gossipdiscovery.messaging.UserEvent;
@@ -39,7 +37,6 @@ class ArchitectureTest {
             "",
             "internal.client",
             "internal.node",
-            "internal.calls",
             "internal.report",
             "internal.catalog",
             "internal.transport",
@@ -108,18 +105,6 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(StackWalker.class, java.lang.reflect.Field.class)
-                .check(CLASSES);
-    }
-
-    @Test
-    void theBalancerKnowsNoCatalog() {
-        noClasses()
-                .that()
-                .resideInAPackage("..calls.balancer")
-                .should()
-                .dependOnClassesThat(JavaClass.Predicates.resideInAPackage("..catalog..")
-                        .and(DescribedPredicate.not(
-                                JavaClass.Predicates.belongToAnyOf(Target.class, PriorityOrder.class))))
                 .check(CLASSES);
     }
 
@@ -205,10 +190,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void theCatalogAndTheBalancerHaveNoClockNoThreadAndNoIo() {
+    void theCatalogHasNoClockNoThreadAndNoIo() {
         noClasses()
                 .that()
-                .resideInAnyPackage("..internal.catalog", "..internal.calls.balancer")
+                .resideInAnyPackage("..internal.catalog")
                 .should()
                 .callMethodWhere(target(nameMatching("nanoTime|currentTimeMillis|now|random")))
                 .orShould()

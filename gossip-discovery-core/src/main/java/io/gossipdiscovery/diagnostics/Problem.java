@@ -93,6 +93,11 @@ public record Problem(
         return new Problem(kind, subject, severity, summary, detail, since, before, services, affected, service, ended);
     }
 
+    /** Returns a copy with other affected applications. */
+    public Problem withAffected(List<String> affected) {
+        return new Problem(kind, subject, severity, summary, detail, since, before, services, affected, service, ended);
+    }
+
     /** Returns the summary, the time, the earlier value and the detail as one line. */
     public String text() {
         StringJoiner notes = new StringJoiner("; ", " (", ").").setEmptyValue(".");

@@ -6,7 +6,8 @@ import io.gossipdiscovery.annotation.UnstableApi;
  * A problem that a node has found in itself. It is part of the node's metadata, so that all other
  * nodes and the command line see it. Immutable.
  *
- * @param detail one or two English sentences that say what is affected, or what to do. Characters
+ * @param detail one or two English sentences that say what is affected, or what to do. For {@link
+ *     ProblemKind#MISSING_SERVICE}, it is the name of the service. Characters
  *     other than printable ASCII are replaced by question marks, and it is cut after 200 characters
  * @since 0.1.0
  */

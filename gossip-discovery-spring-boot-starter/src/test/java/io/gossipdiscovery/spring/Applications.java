@@ -22,7 +22,6 @@ import org.springframework.web.client.RestClient;
  * the seed of the others.
  */
 public final class Applications implements AutoCloseable {
-    public static final String LOAD_BALANCER = "gossip.discovery.load-balancer.enabled=true";
 
     private final String cluster = "test-" + UUID.randomUUID();
     private final Deque<ConfigurableApplicationContext> running = new ArrayDeque<>();

@@ -36,7 +36,7 @@ class ArchitectureTest {
     private static final List<List<String>> LAYERS = List.of(
             List.of("autoconfigure"),
             List.of("actuator"),
-            List.of("loadbalancer", "monitoring", "registration"),
+            List.of("monitoring", "registration"),
             List.of("configserver"),
             List.of("discovery", "events"),
             List.of("node"),
@@ -154,18 +154,6 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    /** The layers already keep discovery and the registration from using the adapter. */
-    @Test
-    void onlyTheAdapterAndTheActuatorUseTheCoresHandlingOfCalls() {
-        noClasses()
-                .that()
-                .resideOutsideOfPackages("..loadbalancer", "..actuator")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("io.gossipdiscovery.internal.calls..")
-                .check(CLASSES);
-    }
-
     /** Such details change without notice. The frames of exceptions are allowed, because their types are ambiguous. */
     @Test
     void nothingInspectsAStackOrAPrivateField() {
@@ -190,7 +178,7 @@ class ArchitectureTest {
     void theHandlingOfCallsReadsNoDescriptionOfAForeignObject() {
         noClasses()
                 .that()
-                .resideInAnyPackage("..loadbalancer", "..internal.discovery")
+                .resideInAnyPackage("..internal.discovery")
                 .should()
                 .callMethodWhere(DescribedPredicate.<JavaMethodCall>describe(
                         "toString() of a Spring object, or of one whose type is unknown",

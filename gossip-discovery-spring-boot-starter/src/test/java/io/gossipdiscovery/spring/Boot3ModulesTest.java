@@ -28,8 +28,7 @@ class Boot3ModulesTest {
                         "jackson-databind, optional",
                         "spring-boot-micrometer-metrics, optional",
                         "spring-boot-web-server, optional",
-                        "spring-cloud-gateway-server-webflux, optional",
-                        "spring-cloud-gateway-server-webmvc, optional");
+                        "spring-cloud-gateway-server-webflux, optional");
         assertThat(without(boot3, boot4))
                 .as("dependencies that only extensions/spring-boot3-starter/pom.xml has")
                 .containsExactlyInAnyOrder(
@@ -38,8 +37,7 @@ class Boot3ModulesTest {
                         "jackson-module-parameter-names",
                         "jsr305, optional",
                         "netty-handler",
-                        "spring-cloud-gateway-server, optional",
-                        "spring-cloud-gateway-server-mvc, optional");
+                        "spring-cloud-gateway-server, optional");
     }
 
     @Test

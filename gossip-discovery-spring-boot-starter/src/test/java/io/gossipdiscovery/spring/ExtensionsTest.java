@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -37,6 +39,17 @@ class ExtensionsTest {
         assertThat(STARTER.resolve("pom.xml")).content().doesNotContain("gossip-discovery-" + module);
         // Otherwise, an application on Spring Boot 3 would get the starter for Spring Boot 4.
         assertThat(directory.resolve("pom.xml"))
+                .content()
+                .containsPattern("gossip-discovery-spring-boot-starter</artifactId>\\s*<optional>true");
+    }
+
+    @Test
+    void theCoreAndTheStarterDoNotDependOnTheModuleForCalls() {
+        for (Path it :
+                List.of(STARTER, Path.of("../gossip-discovery-core"), EXTENSIONS.resolve("spring-boot3-starter"))) {
+            assertThat(it.resolve("pom.xml")).content().doesNotContain("gossip-discovery-calls");
+        }
+        assertThat(EXTENSIONS.resolve("calls/pom.xml"))
                 .content()
                 .containsPattern("gossip-discovery-spring-boot-starter</artifactId>\\s*<optional>true");
     }

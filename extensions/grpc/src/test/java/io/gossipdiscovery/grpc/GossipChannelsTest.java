@@ -8,12 +8,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.grpc.internal.SteadyPolicyProvider;
-import io.gossipdiscovery.internal.calls.metrics.CallGraph;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.report.calls.CallGraph;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.ProblemKind;
 import io.grpc.CallOptions;
 import io.grpc.ChannelCredentials;
 import io.grpc.ConnectivityState;
@@ -46,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -346,6 +349,23 @@ class GossipChannelsTest {
                     .map(CallGraph.Edge::service)
                     .containsExactlyInAnyOrder("orders", "vets");
         });
+    }
+
+    @Test
+    @Tag("slow")
+    void anotherNodeNamesACalledServiceUntilItJoins() throws IOException {
+        RunningNode other =
+                (RunningNode) node(CONFIG.seeds(node.self().address().toString()));
+        Callable<List<String>> missing = () -> other.diagnostics().diagnose().problems().stream()
+                .filter(it -> it.kind() == ProblemKind.MISSING_SERVICE)
+                .map(Problem::subject)
+                .toList();
+
+        awaitUnavailable(build(orders()), "has no instance to call");
+        await().until(missing, List.of("orders")::equals);
+
+        register("a");
+        await().until(missing, List::isEmpty);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.catalog;
 
+import io.gossipdiscovery.diagnostics.Problem;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,11 @@ public interface Caller {
      */
     default boolean hasFallenBack() {
         return false;
+    }
+
+    /** Returns the problems that the outcomes of its calls show. There are none unless it counts its calls. */
+    default List<Problem> problems(long nowNanos) {
+        return List.of();
     }
 
     /** Returns the ports that the node should check for this caller, such as those of ejected instances. */

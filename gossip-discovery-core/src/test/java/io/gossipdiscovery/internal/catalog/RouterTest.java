@@ -1,13 +1,10 @@
 package io.gossipdiscovery.internal.catalog;
 
-import static io.gossipdiscovery.internal.calls.balancer.ConnectionFailure.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.catalog.Selection;
-import io.gossipdiscovery.internal.calls.balancer.Balancer;
-import io.gossipdiscovery.internal.calls.balancer.Snapshot;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -21,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -104,22 +101,13 @@ class RouterTest {
     }
 
     @Test
-    void theSelectionShowsAnInstanceAsEjectedUntilItRestarts() {
-        Balancer<Instance> balancer =
-                new Balancer<>(Target::of, new Random(1)::nextDouble, Balancer.DEFAULT_EJECTION_TIME, true);
+    void theSelectionShowsWhichInstancesALoadBalancerHasEjected() {
         add("up", "up");
-        balancer.update(select().candidates(it -> it), 0);
-        balancer.start(cart(0), 0).end(REFUSED, 0);
-        balancer.wantedChecks().forEach(it -> balancer.checked(it, Optional.of(REFUSED), 0, 0));
 
-        Selection explained = explain(balancer.snapshot(0));
+        Selection explained = Router.explain(select(), Set.of(Target.of(cart(0))), Set.of(Target.of(cart(1))));
+
         assertThat(explained.instances()).containsExactly(cart(1));
         assertThat(explained.leftOut().values()).containsExactly(InstanceState.EJECTED);
-
-        generation++;
-        set(0, "up");
-        balancer.update(select().candidates(it -> it), 0);
-        assertThat(explain(balancer.snapshot(0)).instances()).hasSize(2);
     }
 
     @Test
@@ -173,9 +161,5 @@ class RouterTest {
 
     private static Instance cart(int number) {
         return Instance.of("cart", "" + number, "::1", 8000 + number);
-    }
-
-    private Selection explain(Snapshot calls) {
-        return Router.explain(select(), calls.ejections().keySet(), calls.called());
     }
 }

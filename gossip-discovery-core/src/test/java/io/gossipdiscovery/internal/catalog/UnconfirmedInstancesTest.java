@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.internal.calls.NamedBalancer;
-import io.gossipdiscovery.internal.calls.balancer.Balancer;
-import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Instance;
@@ -14,8 +11,6 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeMetadata;
-import io.gossipdiscovery.routing.Candidate;
-import io.gossipdiscovery.routing.Priority;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,13 +38,29 @@ class UnconfirmedInstancesTest {
     private final Map<String, Result> ports = new HashMap<>();
     private long now = Long.MAX_VALUE - 5;
     private int checks;
-    private final Balancer<String> balancer =
-            new Balancer<>(it -> new Target(it, 8080), () -> 0, Balancer.DEFAULT_EJECTION_TIME, true);
+    private final Map<Target, Long> successes = new HashMap<>();
+    private Long calledNanos;
     private boolean isCalling = true;
 
     UnconfirmedInstancesTest() {
         members.put(1, member(1, MemberStatus.ALIVE, List.of()));
-        keeper.callers().add(new NamedBalancer("Orders", balancer));
+        keeper.callers().add(new Caller() {
+            @Override
+            public String service() {
+                return "Orders";
+            }
+
+            @Override
+            public boolean isActive(long nowNanos) {
+                return calledNanos != null
+                        && nowNanos - calledNanos < Duration.ofSeconds(30).toNanos();
+            }
+
+            @Override
+            public boolean hasSucceededSince(Target target, long nanos) {
+                return successes.containsKey(target) && successes.get(target) - nanos >= 0;
+            }
+        });
     }
 
     @Test
@@ -521,15 +531,9 @@ class UnconfirmedInstancesTest {
         addPeer();
         setPorts(Result.LOCAL_ERROR, 2, 3);
         lose(2, 3);
-        balancer.update(
-                Stream.of("10.9.0.2", "10.9.0.3")
-                        .map(it -> Candidate.of(it, Priority.LAST_RESORT))
-                        .toList(),
-                now);
 
         for (int minute = 0; minute < 30; minute++) {
-            balancer.start("10.9.0.2", now).end(Outcome.SUCCESS, now);
-            balancer.start("10.9.0.3", now).end(Outcome.ERROR, now); // as a proxy reports it
+            successes.put(Target.of(instance(2)), now);
             pass(Duration.ofMinutes(1));
         }
         assertThat(called()).containsExactly("2");
@@ -589,7 +593,7 @@ class UnconfirmedInstancesTest {
             now += step.toNanos();
             keeper.lookups().advance(now);
             if (isCalling) {
-                balancer.foundNoInstance(now);
+                calledNanos = now;
             }
             List<PortCheckScheduler.Check> due;
             while (!(due = keeper.advance(now)).isEmpty()) {

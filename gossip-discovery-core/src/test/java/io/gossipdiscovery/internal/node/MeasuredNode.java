@@ -3,15 +3,12 @@ package io.gossipdiscovery.internal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import io.gossipdiscovery.internal.calls.diagnosis.CallSurvey;
-import io.gossipdiscovery.internal.calls.metrics.CallReport;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
 import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.report.SharedResult;
 import io.gossipdiscovery.internal.report.history.History;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
@@ -45,7 +42,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -96,15 +92,13 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
     private long packets;
     private long cpuNanos;
     private long receivedBytes;
-    private long sentBytes;
-    private byte[] callReport;
 
     private MeasuredNode(int number, int instances, int replicas) {
         this.replicas = replicas;
         this.instances = instances;
         self = id(number);
         history = new History(self, () -> Instant.EPOCH.plusNanos(now), () -> 0, it -> {});
-        problems = new ProblemMonitor(state, history, any -> Optional.empty(), () -> {});
+        problems = new ProblemMonitor(state, history, any -> Optional.empty(), () -> {}, names -> {});
         decoder = new MemberDecoder(self.address(), List.<SwimListener>of(state, history)::forEach);
         swim = new Swim(self, CONFIG, WireVersions.CURRENT, RecordCodec.HINTS, new Random(number), this, decoder);
         handle(() -> swim.start(now, List.of()));
@@ -151,35 +145,6 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
         Cost cost = measure(repeats, () -> addPeer(new Message.Gossip()));
         assertThat(swim.peers()).isEqualTo(peers);
         return cost;
-    }
-
-    /**
-     * Measures a second in which pages read the call graph. Each page asks every two seconds, and
-     * the peers respond with the given report.
-     */
-    Cost readCalls(int pages, int seconds, CallReport report) {
-        callReport = new ReadOnlyRequest.Calls(0).encodeResponse(report);
-        SharedResult<Boolean> graph = new SharedResult<>(() -> {
-            CallSurvey survey = new CallSurvey(state.members(), state.catalog(), any -> false, Instant.EPOCH);
-            List<NodeId> asked = survey.toAsk().stream()
-                    .map(Member::id)
-                    .filter(it -> !it.equals(self))
-                    .toList();
-            var query =
-                    new Message.Query(now, DiagnosisSource.QUERY, new ReadOnlyRequest.Calls(survey.phase()).encode());
-            handle(() -> swim.query(now, query, asked, Duration.ofSeconds(2).toNanos()));
-            return CompletableFuture.completedFuture(true);
-        });
-        return measure(
-                seconds,
-                () -> IntStream.range(0, pages)
-                        .filter(page -> (page + now / 1_000_000_000) % 2 == 0)
-                        .forEach(page -> graph.get(now)));
-    }
-
-    /** Returns the bytes of all packets that this node has sent and received. */
-    long traffic() {
-        return sentBytes + receivedBytes;
     }
 
     /** Returns the bytes that a new node receives until it knows all members of this one. */
@@ -288,11 +253,6 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
             Packet packet = reader.read(it.transport, self.address(), it.bytes);
             if (partner != null && it.to.equals(partner.self.address())) {
                 partner.receive(it.transport, self, it.bytes);
-            } else if (packet.message() instanceof Message.Query query) {
-                receive(
-                        TransportKind.TCP,
-                        new NodeId(it.to, 1),
-                        new Message.QueryResponse(query.sequence(), callReport));
             } else if (packet.message() instanceof Message.Ping ping) {
                 long hash = partner == null || peers > 0 ? swim.viewHash() : partner.swim.viewHash();
                 receive(it.transport, new NodeId(it.to, 1), new Message.Ack(ping.sequence(), hash, 1));
@@ -328,7 +288,6 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
 
     private void send(TransportKind transport, Address to, ByteBuffer packet) {
         packets++;
-        sentBytes += packet.remaining();
         sent.add(new Sent(
                 transport,
                 to,

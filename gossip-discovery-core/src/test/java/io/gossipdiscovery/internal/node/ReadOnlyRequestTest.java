@@ -6,19 +6,14 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.calls.balancer.CallSeries;
-import io.gossipdiscovery.internal.calls.balancer.CallWindow;
-import io.gossipdiscovery.internal.calls.balancer.InstanceFault;
-import io.gossipdiscovery.internal.calls.balancer.Symptom;
-import io.gossipdiscovery.internal.calls.diagnosis.Diagnosis;
-import io.gossipdiscovery.internal.calls.metrics.CallGraph;
-import io.gossipdiscovery.internal.calls.metrics.CallReport;
-import io.gossipdiscovery.internal.calls.metrics.ServedRequests;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.report.answers.MemberDetails;
 import io.gossipdiscovery.internal.report.answers.NodeReport;
 import io.gossipdiscovery.internal.report.answers.NodeSelections;
 import io.gossipdiscovery.internal.report.answers.ReportedCatalog;
+import io.gossipdiscovery.internal.report.calls.CallGraph;
+import io.gossipdiscovery.internal.report.calls.InstanceFault;
+import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.internal.report.history.TerminatedInstance;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
@@ -39,7 +34,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The bytes of the requests of read-only clients and of their answers. */
@@ -103,30 +97,6 @@ class ReadOnlyRequestTest {
     }
 
     @Test
-    void theCallsResponseHasAStableAndExtensibleWireFormat() {
-        CallWindow window = new CallWindow();
-        window.stopTiming(window.startTiming(0), 1_000_000);
-        IntStream.of(302, 404, 429, 500).forEach(it -> window.addServed(it, 0));
-        var failures = new ServedRequests.RecentFailures(new ServedRequests.Failure("G", "/", 500, "E"), List.of(9));
-        CallReport.Fault fault = new CallReport.Fault("h", 80, InstanceFault.REFUSED);
-        CallReport.Callee callee =
-                new CallReport.Callee("s", CallSeries.EMPTY, 6, Symptom.TIMEOUT, true, List.of(fault), true);
-
-        assertFormat(
-                new ReadOnlyRequest.Calls(7),
-                new CallReport(
-                        "a", List.of(callee), window.series(0, 10_000_000_000L), List.of(failures), true, List.of("u")),
-                more -> "016101"
-                        + group("01730000" + "0601" + "01" + "01" + group("0168005002" + more) + "01" + more)
-                        + "010a05"
-                        + "5f040102010101"
-                        + "01"
-                        + "01"
-                        + group("0147012ff40301450109" + more) + "01" + "010175"
-                        + more);
-    }
-
-    @Test
     void theDiagnoseResponseHasAStableAndExtensibleWireFormat() {
         Instant time = Instant.ofEpochMilli(7);
         String timeBytes = "0000000000000007";
@@ -175,7 +145,7 @@ class ReadOnlyRequestTest {
                         + "01"
                         + group(timeBytes
                                 + "030201"
-                                + group("016d016102" + more)
+                                + group("016d016101" + more)
                                 + timeBytes
                                 + "01"
                                 + edgeBytes.apply(more)

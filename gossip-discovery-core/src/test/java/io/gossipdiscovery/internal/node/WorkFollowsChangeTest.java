@@ -2,16 +2,8 @@ package io.gossipdiscovery.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.calls.balancer.Balancer;
-import io.gossipdiscovery.internal.calls.balancer.Outcome;
-import io.gossipdiscovery.internal.calls.balancer.Symptom;
-import io.gossipdiscovery.internal.calls.metrics.CallReport;
-import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.node.MeasuredNode.Cost;
-import java.time.Duration;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
 import org.junit.jupiter.api.Tag;
@@ -45,34 +37,6 @@ class WorkFollowsChangeTest {
     @Test
     void aChangeCostsLittleMoreIfTheMembersHaveManyInstances() {
         assertGrowth(MeasuredNode.among(20, 100), it -> it.change(10), 2, 1.2);
-    }
-
-    /**
-     * The 1,000 members form 50 applications, each of which calls ten services ten times a second.
-     */
-    @Test
-    void twentyOpenClusterPagesShareOneCallSurveyEveryTwoSeconds() {
-        MeasuredNode node = MeasuredNode.among(1000, 1, 20);
-        Balancer<String> balancer = new Balancer<>(it -> new Target(it, 80), () -> 0.5, Duration.ZERO, true);
-        long end = Duration.ofMinutes(15).toNanos();
-        for (long now = 0; now < end; now += 100_000_000) {
-            balancer.start("a", now).end(Outcome.SUCCESS, now + 40_000_000);
-        }
-        var callee = new CallReport.Callee(
-                "a-typical-name", balancer.window().series(0, end), 10, Symptom.ERROR, false, List.of(), false);
-        CallReport report = new CallReport(
-                "a-typical-name", Collections.nCopies(10, callee), callee.series(), List.of(), false, List.of());
-
-        long start = node.traffic();
-        double idlePackets = node.readCalls(0, 60, report).packets();
-        long idleBytes = node.traffic() - start;
-        double packets = node.readCalls(20, 60, report).packets() - idlePackets;
-        long bytes = (node.traffic() - start - 2 * idleBytes) / 60;
-
-        System.out.printf(
-                "Idle: %.1f packets a second. Pages add %.1f queries and %d bytes%n", idlePackets, packets, bytes);
-        assertThat(packets).as("two members of each application in two seconds").isBetween(20.0, 50.5);
-        assertThat(bytes).isLessThan(300_000);
     }
 
     @ParameterizedTest(name = "{0} instances on each member, {1} members for each service")

@@ -5,11 +5,8 @@ import io.gossipdiscovery.spring.internal.actuator.GossipHealthIndicator;
 import io.gossipdiscovery.spring.internal.actuator.GossipInfoContributor;
 import io.gossipdiscovery.spring.internal.actuator.HealthGroupCheck;
 import io.gossipdiscovery.spring.internal.actuator.JoinReadinessIndicator;
-import io.gossipdiscovery.spring.internal.actuator.ServletRequestHandler;
-import io.gossipdiscovery.spring.internal.actuator.WebFluxRequestHandler;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
-import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
+import io.gossipdiscovery.spring.internal.discovery.Balancers;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
@@ -28,7 +25,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
@@ -36,14 +32,12 @@ import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Configures the node's actuator endpoint, info contributor and health checks, and counts the
- * requests that the application serves.
+ * Configures the node's actuator endpoint, info contributor and health checks.
  *
  * @since 0.1.0
  */
@@ -65,21 +59,9 @@ public final class GossipActuatorAutoConfiguration {
             NodeLifecycle node,
             ObjectProvider<GossipServiceRegistry> registry,
             ApplicationRouting routing,
-            ObjectProvider<ServiceBalancers> balancers,
-            MissingServiceTracker called) {
+            ObjectProvider<Balancers> balancers) {
         return new GossipEndpoint(
-                node,
-                registry.getIfAvailable(),
-                routing.router(),
-                Optional.ofNullable(balancers.getIfAvailable()),
-                called);
-    }
-
-    @Bean("gossip.calledServices")
-    @ConditionalOnMissingBean
-    @ConditionalOnAvailableEndpoint(endpoint = GossipEndpoint.class)
-    MissingServiceTracker gossipCalledServices() {
-        return new MissingServiceTracker();
+                node, registry.getIfAvailable(), routing.router(), Optional.ofNullable(balancers.getIfAvailable()));
     }
 
     @Bean("gossip.infoContributor")
@@ -138,26 +120,6 @@ public final class GossipActuatorAutoConfiguration {
         @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
         GossipPauseHandler gossipPauseHandler(StatusOverride status) {
             return new GossipPauseHandler(status);
-        }
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
-    static class ServletRequests {
-        @Bean("gossip.servletRequestHandler")
-        @ConditionalOnMissingBean
-        ServletRequestHandler gossipServletRequestHandler(ApplicationContext context) {
-            return new ServletRequestHandler(context);
-        }
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
-    static class WebFluxRequests {
-        @Bean("gossip.webFluxRequestHandler")
-        @ConditionalOnMissingBean
-        WebFluxRequestHandler gossipWebFluxRequestHandler(ApplicationContext context) {
-            return new WebFluxRequestHandler(context);
         }
     }
 }

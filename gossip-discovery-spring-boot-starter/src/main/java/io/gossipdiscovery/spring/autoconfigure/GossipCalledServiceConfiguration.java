@@ -1,17 +1,14 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
+import io.gossipdiscovery.spring.internal.discovery.Balancers;
 import io.gossipdiscovery.spring.internal.discovery.CalledService;
 import io.gossipdiscovery.spring.internal.discovery.LoadBalancerDefaults;
 import io.gossipdiscovery.spring.internal.discovery.SupplierCache;
-import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancer;
-import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
-import io.gossipdiscovery.spring.internal.monitoring.CallRecorder;
-import io.gossipdiscovery.spring.internal.monitoring.MissingServiceTracker;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -41,21 +38,11 @@ public final class GossipCalledServiceConfiguration {
         return new SupplierCache(node::catalog, LoadBalancerDefaults.replacedCacheTime(application), System::nanoTime);
     }
 
-    /** The starter's load balancer informs the node itself. */
+    /** The load balancer of the module for calls informs the node itself. */
     @Bean("gossip.calledService")
-    @ConditionalOnMissingBean(ServiceBalancers.class)
+    @ConditionalOnMissingBean(Balancers.class)
     CalledService gossipCalledService(Environment environment, NodeLifecycle node) {
         return new CalledService(serviceOf(environment), node);
-    }
-
-    @Bean("gossip.callRecorder")
-    @ConditionalOnBean(MissingServiceTracker.class)
-    CallRecorder gossipCallRecorder(
-            Environment environment, Optional<ServiceBalancer> balancer, MissingServiceTracker called) {
-        return new CallRecorder(
-                serviceOf(environment),
-                it -> balancer.isPresent() && balancer.get().isFallback(it),
-                called);
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -64,22 +51,15 @@ public final class GossipCalledServiceConfiguration {
 
         /** Spring Boot would apply a {@code MeterBinder} only in the application's own context. */
         @Bean("gossip.calledServiceMeters")
+        @ConditionalOnMissingBean(Balancers.class)
         @ConditionalOnBean({GossipMeters.class, MeterRegistry.class, DiscoveryClient.class})
         InitializingBean gossipCalledServiceMeters(
-                Environment environment,
-                GossipMeters meters,
-                MeterRegistry registry,
-                DiscoveryClient client,
-                Optional<ServiceBalancer> balancer) {
-            return () -> meters.bindCallable(
-                    serviceOf(environment),
-                    client,
-                    listed -> balancer.isPresent() ? balancer.get().countCallable(listed) : listed.size(),
-                    registry);
+                Environment environment, GossipMeters meters, MeterRegistry registry, DiscoveryClient client) {
+            return () -> meters.bindCallable(serviceOf(environment), client, List::size, registry);
         }
     }
 
-    static String serviceOf(Environment environment) {
+    private static String serviceOf(Environment environment) {
         return Objects.requireNonNull(LoadBalancerClientFactory.getName(environment));
     }
 }

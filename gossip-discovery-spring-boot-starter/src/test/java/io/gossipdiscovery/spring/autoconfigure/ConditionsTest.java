@@ -14,7 +14,6 @@ import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
 import io.gossipdiscovery.spring.internal.actuator.KeySanitizer;
 import io.gossipdiscovery.spring.internal.discovery.ChangePublisher;
 import io.gossipdiscovery.spring.internal.events.LocalEvents;
-import io.gossipdiscovery.spring.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.UnknownPropertiesCheck;
@@ -97,7 +96,6 @@ class ConditionsTest {
                 .hasSingleBean(GossipServiceRegistry.class)
                 .hasSingleBean(GossipRegistration.class)
                 .hasSingleBean(GossipAutoServiceRegistration.class)
-                .doesNotHaveBean(ConnectionCheck.class)
                 .hasSingleBean(GossipHealthIndicator.class)
                 .hasSingleBean(GossipEndpoint.class)
                 .hasSingleBean(GossipInfoContributor.class)

@@ -35,7 +35,7 @@ class ExcludedJarsTest {
         "spring-boot-health, gossip.endpoint, gossipHealthIndicator",
         "spring-boot-.*actuator|spring-boot-.*metrics, gossip.node, gossip.endpoint",
         "micrometer-(core|jakarta9|registry-prometheus), gossip.endpoint, gossip.meters",
-        "spring-cloud-(starter-)?loadbalancer, gossip.node, gossip.connectionCheck",
+        "spring-cloud-(starter-)?loadbalancer, gossip.node, io.gossipdiscovery.spring.autoconfigure.GossipCalledServicesAutoConfiguration",
         "spring-webflux|spring-boot-.*(flux|webclient), gossip.node,gossipReactiveDiscoveryClient",
         "spring-boot-(web-server|tomcat|web|.*webmvc)|tomcat-embed|jakarta.servlet"
                 + "|spring-web(mvc|flux),"
@@ -43,7 +43,7 @@ class ExcludedJarsTest {
         // No HTTP at all, as in an application with only gRPC.
         "spring-boot-(web-server|tomcat|.*(web|http|rest|servlet|reactor).*)|tomcat-embed|jakarta.servlet"
                 + "|spring-web(mvc|flux)?|spring-cloud-(.*feign|gateway|config)|feign|reactor-netty,"
-                + " gossip.connectionCheck, gossipAutoServiceRegistration"
+                + " gossip.node, gossipAutoServiceRegistration"
     })
     void anApplicationStartsWithoutOptionalLibraries(String jars, String there, String missing) throws Exception {
         assumeFalse(IS_BOOT_3 && jars.equals("spring-boot-health"), "Part of Actuator in Boot 3");
@@ -61,7 +61,7 @@ class ExcludedJarsTest {
                         "gossipHealthIndicator",
                         "gossip.endpoint",
                         "gossip.meters",
-                        "gossip.connectionCheck",
+                        "io.gossipdiscovery.spring.autoconfigure.GossipCalledServicesAutoConfiguration",
                         "gossipReactiveDiscoveryClient",
                         "gossipAutoServiceRegistration");
     }
@@ -108,7 +108,6 @@ class ExcludedJarsTest {
             try (ConfigurableApplicationContext context = application.run(
                     "--spring.application.name=shop",
                     "--server.port=0",
-                    "--gossip.discovery.load-balancer.enabled=true",
                     "--gossip.discovery.bind.port=0",
                     "--gossip.discovery.seeds=",
                     "--management.endpoints.web.exposure.include=*",

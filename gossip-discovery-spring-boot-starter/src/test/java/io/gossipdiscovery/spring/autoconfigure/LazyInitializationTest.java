@@ -22,8 +22,6 @@ import org.springframework.web.client.RestClient;
 class LazyInitializationTest {
     /** Beans that only work when another bean calls them. */
     private static final Set<String> ASKED = Set.of(
-            "gossip.connectionCheck", // by the load balancer
-            "gossip.fallbackCheck", // by the load balancer
             "gossip.shadowedRouteWarning", // by the gateway's event
             "gossip.pauseHandler", // by the pause endpoint
             "gossip.monitoredInstances", // by Spring Boot Admin
@@ -32,13 +30,9 @@ class LazyInitializationTest {
             "gossip.endpoint",
             "gossip.propertiesRefreshListener",
             "gossipReactiveDiscoveryClient",
-            "gossip.webFluxGatewayFilter",
-            "gossip.serviceBalancers",
-            "gossip.balancerMeters",
-            "gossip.webClientLbScheme",
-            "gossip.webClientFilter");
+            "gossip.webClientLbScheme");
 
-    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
+    private final Applications applications = new Applications();
 
     @AfterEach
     void close() {

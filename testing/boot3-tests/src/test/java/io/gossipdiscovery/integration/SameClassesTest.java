@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,11 +24,11 @@ import org.springframework.util.ReflectionUtils;
 class SameClassesTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"migration", "admin"})
+    @ValueSource(strings = {"calls", "spring.calls", "spring.migration", "spring.admin"})
     void springBoot3HasEverythingThatTheModuleUses(String module) {
         JavaClasses classes = new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())
-                .importPackages("io.gossipdiscovery.spring." + module);
+                .importPackages("io.gossipdiscovery." + module);
         assertThat(classes).isNotEmpty();
 
         for (JavaClass type : classes) {
@@ -54,8 +55,9 @@ class SameClassesTest {
             return Stream.of(owner.getDeclaredConstructors())
                     .anyMatch(it -> Arrays.equals(it.getParameterTypes(), parameters));
         }
-        return Stream.of(owner.getMethods(), owner.getDeclaredMethods(), Object.class.getMethods())
+        return Stream.of(owner.getMethods(), ReflectionUtils.getAllDeclaredMethods(owner), Object.class.getMethods())
                 .<Method>flatMap(Stream::of)
+                .filter(it -> it.getDeclaringClass() == owner || !Modifier.isPrivate(it.getModifiers()))
                 .anyMatch(it -> it.getName().equals(access.getName())
                         && Arrays.equals(it.getParameterTypes(), parameters)
                         && it.getReturnType() == target.getRawReturnType().reflect());

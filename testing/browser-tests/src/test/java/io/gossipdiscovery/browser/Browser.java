@@ -117,6 +117,23 @@ final class Browser implements AutoCloseable {
         window.setSize(new Dimension(pixels, window.getSize().height));
     }
 
+    void useFont(String family) {
+        driver.executeScript("document.body.style.fontFamily = arguments[0]", family);
+    }
+
+    /** Returns the pairs of figures about calls whose texts overlap, or are so close that they read as one word. */
+    List<?> touchingFigures() {
+        return (List<?>) driver.executeScript("""
+                const figures = [...document.querySelectorAll('.traffic > span')].filter(it => it.textContent).map(it => {
+                    const range = document.createRange();
+                    range.selectNodeContents(it);
+                    return { text: it.textContent, box: range.getBoundingClientRect() };
+                });
+                const touch = (a, b) => a.top < b.bottom && b.top < a.bottom && a.left < b.right + 4 && b.left < a.right + 4;
+                return figures.flatMap((a, i) => figures.slice(i + 1).filter(b => touch(a.box, b.box)).map(b => a.text + b.text));
+                """);
+    }
+
     void click(String selector) {
         driver.findElement(By.cssSelector(selector)).click();
     }
@@ -140,7 +157,7 @@ final class Browser implements AutoCloseable {
      */
     byte[] picture(String first, String last) {
         String area = """
-                document.body.style.fontFamily = 'Inter';
+                document.body.style.fontFamily ||= 'Inter';
                 const [first, last] = [...arguments]
                     .map(selector => document.querySelector(selector).getBoundingClientRect());
                 return {

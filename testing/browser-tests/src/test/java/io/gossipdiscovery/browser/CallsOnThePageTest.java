@@ -2,20 +2,21 @@ package io.gossipdiscovery.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.calls.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The page of the gateway, which calls nothing, shows the calls of the other applications. */
+/** With the module for calls, the page of the gateway shows its own calls and those of the other applications. */
 @RequiresChromium
 class CallsOnThePageTest {
 
-    private final Cluster cluster = new Cluster();
+    private final Cluster cluster = Cluster.withCalls();
     private final Browser browser = new Browser();
 
     @AfterEach
@@ -162,32 +163,77 @@ class CallsOnThePageTest {
     }
 
     @Test
-    void theExplanationOfADeathBeginsAfterTheLastRecovery() {
-        cluster.start("stock", "1.0.0", 1, 3);
-        cluster.awaitCallable(4);
-        browser.open(cluster.url("/actuator/gossip?show=stock-1"));
-        cluster.cutOff("stock-1");
-        browser.await("aside .steps", "Suspect.");
-        cluster.cutOff();
-        browser.await("aside .steps", "It refuted this.");
-        cluster.awaitAgreement();
+    void showsWhyInstancesGetFewerCalls() {
+        cluster.start("stock", "5.0.3", 1, 4);
+        cluster.awaitCallable(5);
+        cluster.keepCalling("stock", "stock-3");
+        browser.open(cluster.url("/actuator/gossip"));
 
-        cluster.kill("stock-1");
+        String list = "#called-less + ul ";
+        browser.await(list + "[data-show='stock-3']", "calls got an error, a 4xx or a redirect; on the others, 0 of");
+        browser.await(".large-tiles [data-show='stock-1']", "no requests measured");
+        browser.await("h1", "gateway avoids stock-3.");
 
-        browser.await("aside .steps", "because its process has ended");
-        assertThat(browser.text("aside .steps"))
-                .doesNotContain("It refuted this.")
-                .containsOnlyOnce("Suspect.");
+        browser.await(".last-hour", "got fewer calls from this application");
+        browser.click("h1 button");
+        browser.await("aside", "The log of stock-3");
+        browser.search("stock");
+        browser.await("h1", "All 4 are up.");
+        assertThat(browser.consoleMessages()).isEmpty();
+        assertThat(browser.requests())
+                .isNotEmpty()
+                .allMatch(it -> it.startsWith(cluster.url("/")) || it.startsWith("data:"));
+        assertThat(browser.accessibilityProblems()).isEmpty();
     }
 
     @Test
-    void aBlockedPageSaysWhy() {
-        browser.open(cluster.url("/large/strict"));
-        assertThat(browser.text("body")).contains("Content-Security-Policy");
-
+    void callsThatFindNoInstanceAreRedAndNoFiguresOverlap() throws IOException {
+        List.of("customers", "shop", "visits").forEach(it -> cluster.start(it, "4.1.0", 1, 1));
+        cluster.awaitCallable(4);
         browser.open(cluster.url("/actuator/gossip"));
-        browser.await("h1", "is here");
-        assertThat(browser.text("body")).doesNotContain("Content-Security-Policy");
+
+        cluster.failToCall("custmers");
+        browser.await("h1.alarm", "gateway calls custmers, which has no instance.");
+        browser.await("h1.alarm:has([data-service='custmers'])", "Did you mean customers?");
+        cluster.leave("visits-1");
+        browser.await("#not-called + ul", "Its last instance, visits-1, stopped");
+        cluster.failToCall("visits");
+        browser.await("h1.alarm", "2 services have problems: visits and custmers.");
+        browser.await("#problems + ul", "visits has no instance. Since");
+
+        cluster.keepCallingFrom("customers-1", "shop", ".*", Duration.ofMillis(1100));
+        browser.setWidth(1280);
+        browser.useFont("DejaVu Sans");
+        browser.backdateCallers();
+        browser.await(".traffic.danger[data-service='shop']", "/min100 % errors");
+        assertThat(browser.touchingFigures()).isEmpty();
+        save("missing", "body", ".last-hour");
+        assertThat(browser.consoleMessages()).isEmpty();
+    }
+
+    @Test
+    void nothingIsClaimedAboutMembersWithoutTheModule() throws IOException {
+        cluster.start("shop", "1.0.0", 1, 1);
+        List.of("cart", "orders").forEach(it -> cluster.startWithoutCalls(it, "1.0.0", 1, 2));
+        cluster.awaitCallable(6);
+        browser.open(cluster.url("/actuator/gossip?service=cart"));
+        browser.await("h1:not(.amber, .alarm)", "All 4 services are up. All 6 instances are up.");
+        browser.await("main .note", "with the module gossip-discovery-calls: 2 of 6 members.");
+        browser.await(".callers", "No caller with gossip-discovery-calls since");
+        browser.await(".callees", "Only instances with gossip-discovery-calls report their calls.");
+        assertThat(browser.text(".columns > :has([data-service='cart'])")).doesNotContain("request");
+        assertThat(browser.text(".columns > :has([data-service='shop'])")).contains("no requests measured");
+        assertThat(browser.text("body")).doesNotContain("incomplete", "unknown", "No requests");
+
+        cluster.keepCallingFrom("shop-1", "orders", "");
+        browser.await("h1", "counted requests failed in the last minute.");
+        browser.await(".traffic[data-service='orders']", "from members with the module only");
+        save("mixed", "body", ".last-hour");
+
+        cluster.keepMissing("cart-1", "stock");
+        browser.await("h1.amber:not(:has(button))", "cart calls stock, which has no instance.");
+        assertThat(browser.accessibilityProblems()).isEmpty();
+        assertThat(browser.consoleMessages()).isEmpty();
     }
 
     private void save(String name, String first, String last) throws IOException {

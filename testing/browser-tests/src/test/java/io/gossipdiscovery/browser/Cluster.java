@@ -3,19 +3,22 @@ package io.gossipdiscovery.browser;
 import static java.lang.Boolean.TRUE;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.gossipdiscovery.calls.internal.NamedBalancer;
+import io.gossipdiscovery.calls.internal.NodeCalls;
+import io.gossipdiscovery.calls.internal.balancer.Balancer;
+import io.gossipdiscovery.calls.internal.balancer.CallWindow;
+import io.gossipdiscovery.calls.internal.balancer.Outcome;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.calls.NamedBalancer;
-import io.gossipdiscovery.internal.calls.balancer.Balancer;
-import io.gossipdiscovery.internal.calls.balancer.CallWindow;
-import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.ProblemKind;
+import io.gossipdiscovery.spring.calls.GossipCallsAutoConfiguration;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.NodeStarter;
@@ -23,6 +26,7 @@ import io.gossipdiscovery.test.internal.MemoryNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,10 +69,11 @@ final class Cluster implements AutoCloseable {
     private final Map<String, RunningNode> members = new HashMap<>();
     private final ScheduledExecutorService calls = Executors.newSingleThreadScheduledExecutor();
     private final int network;
+    private final boolean hasCalls;
     private final String seed;
     private final ConfigurableApplicationContext application;
 
-    /** Starts the application, which is {@code gateway-1} in zone a. */
+    /** Starts the application, which is {@code gateway-1} in zone a. No member has the module for calls. */
     Cluster() {
         this(10);
     }
@@ -78,7 +83,17 @@ final class Cluster implements AutoCloseable {
      *     machine
      */
     Cluster(int network) {
+        this(network, false);
+    }
+
+    /** Starts a cluster whose members have the module for calls. The application also uses its load balancer. */
+    static Cluster withCalls() {
+        return new Cluster(10, true);
+    }
+
+    private Cluster(int network, boolean hasCalls) {
         this.network = network;
+        this.hasCalls = hasCalls;
         seed = network + ".1.0.2:7946";
         application = new SpringApplicationBuilder(Application.class)
                 .registerShutdownHook(false)
@@ -90,7 +105,9 @@ final class Cluster implements AutoCloseable {
                         "--spring.jackson.default-property-inclusion=non_null",
                         "--management.endpoints.web.exposure.include=gossip",
                         "--gossip.discovery.cluster=" + NAME,
-                        "--gossip.discovery.load-balancer.enabled=true",
+                        hasCalls
+                                ? "--gossip.discovery.load-balancer.enabled=true"
+                                : "--spring.autoconfigure.exclude=" + GossipCallsAutoConfiguration.class.getName(),
                         "--gossip.discovery.instance-id=gateway-1",
                         "--gossip.discovery.zone=a",
                         "--gossip.discovery.bind.address=" + network + ".1.0.2",
@@ -108,27 +125,50 @@ final class Cluster implements AutoCloseable {
 
     /** Starts instances of a service, each on a member of its own. The zones take turns. */
     void start(String service, String version, int first, int last) {
+        start(service, version, first, last, hasCalls);
+    }
+
+    /** Starts instances whose members lack the module for calls, even if the application has it. */
+    void startWithoutCalls(String service, String version, int first, int last) {
+        start(service, version, first, last, false);
+    }
+
+    /** Adds the module for calls to the member of an instance. */
+    void addCalls(String id) {
+        NodeCalls.of(members.get(id));
+    }
+
+    /** Lets an instance announce a management port, as one with a cluster page does. */
+    void addPage(String id, int port) {
+        RunningNode member = members.get(id);
+        member.register(member.registered().get(0).withMetadata("management.port", String.valueOf(port)));
+    }
+
+    private void start(String service, String version, int first, int last, boolean withCalls) {
         for (int number = first; number <= last; number++) {
             int zone = (number - 1) % ZONES.size();
             int subnet = Math.floorMod(service.hashCode(), 250) + 1;
             String host = "%d.%d.%d.%d".formatted(network, zone + 1, subnet, number);
-            start(Instance.of(service, service + "-" + number, host, 8080).withVersion(version), zone);
+            start(Instance.of(service, service + "-" + number, host, 8080).withVersion(version), zone, withCalls);
         }
     }
 
     /** Starts the first instance of a service at the address that another instance had. */
     void startInPlaceOf(String id, String service, String version) {
         String host = members.get(id).registered().get(0).host();
-        start(Instance.of(service, service + "-1", host, 8080).withVersion(version), 0);
+        start(Instance.of(service, service + "-1", host, 8080).withVersion(version), 0, hasCalls);
     }
 
-    private void start(Instance instance, int zone) {
+    private void start(Instance instance, int zone, boolean withCalls) {
         NodeConfig config = NodeConfig.lan()
                 .cluster(NAME)
                 .key(KEY)
                 .bind(instance.host(), 7946)
                 .labels(Map.of("zone", ZONES.get(zone)));
         RunningNode member = application.getBean(NodeStarter.class).start(config, () -> List.of(Address.parse(seed)));
+        if (withCalls) {
+            NodeCalls.of(member);
+        }
         member.register(instance.withMetadata(Map.of("zone", ZONES.get(zone))));
         members.put(instance.id(), member);
     }
@@ -140,6 +180,16 @@ final class Cluster implements AutoCloseable {
                     .isThrownBy(
                             () -> application.getBean(LoadBalancerClient.class).execute(service, instance -> "answer"));
         }
+    }
+
+    /** Lets the member of an instance find no instance of a service for a call, until the cluster is closed. */
+    void keepMissing(String id, String service) {
+        RunningNode member = members.get(id);
+        calls.scheduleAtFixedRate(
+                () -> member.diagnostics().missingServices().add(service, Found.NOWHERE, Instant.now()),
+                0,
+                1,
+                TimeUnit.SECONDS);
     }
 
     /** The instances whose ids match {@code failing} answer with an error. */
@@ -185,6 +235,11 @@ final class Cluster implements AutoCloseable {
      * time out.
      */
     void keepCallingFrom(String id, String service, String failing) {
+        keepCallingFrom(id, service, failing, Duration.ofMillis(200));
+    }
+
+    /** Does the same with another pause between the calls. */
+    void keepCallingFrom(String id, String service, String failing, Duration pause) {
         Balancer<CatalogEntry> balancer = newBalancer(id, service);
         LongConsumer call = now -> {
             CatalogEntry chosen = balancer.pick(List.of(), now).orElseThrow();
@@ -192,10 +247,10 @@ final class Cluster implements AutoCloseable {
             long millis = fails ? 2000 : 10 + 3 * service.length();
             balancer.start(chosen, now - millis * 1_000_000).end(fails ? Outcome.TIMEOUT : Outcome.SUCCESS, now);
         };
-        for (int age = 150; age > 0; age--) {
-            call.accept(System.nanoTime() - age * 200_000_000L);
+        for (long age = Duration.ofSeconds(30).dividedBy(pause); age > 0; age--) {
+            call.accept(System.nanoTime() - age * pause.toNanos());
         }
-        calls.scheduleAtFixedRate(() -> call.accept(System.nanoTime()), 0, 200, TimeUnit.MILLISECONDS);
+        calls.scheduleAtFixedRate(() -> call.accept(System.nanoTime()), 0, pause.toMillis(), TimeUnit.MILLISECONDS);
         members.get(id).diagnostics().add(new NamedBalancer(service, balancer));
     }
 
@@ -245,7 +300,7 @@ final class Cluster implements AutoCloseable {
 
     /** Lets an instance serve ten requests a second, until the cluster is closed. */
     void keepServing(String id) {
-        CallWindow window = members.get(id).diagnostics().servedRequests().window();
+        CallWindow window = NodeCalls.of(members.get(id)).local().served().window();
         calls.scheduleAtFixedRate(() -> window.addServed(200, System.nanoTime()), 0, 100, TimeUnit.MILLISECONDS);
     }
 

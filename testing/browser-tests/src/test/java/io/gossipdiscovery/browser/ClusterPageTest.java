@@ -3,14 +3,20 @@ package io.gossipdiscovery.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.InstanceStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The cluster page in a browser, while members come and go. */
+/** The cluster page in a browser, while members come and go. The application lacks the module for calls. */
 @RequiresChromium
 class ClusterPageTest {
+    /** What the page may say only if it has counted requests. */
+    private static final String ABOUT_REQUESTS = "(?i)request|measured|counted|caller|healthy|load-balancer|module";
+
     private final Cluster cluster = new Cluster();
     private final Browser browser = new Browser();
 
@@ -25,17 +31,51 @@ class ClusterPageTest {
         cluster.start("stock", "5.0.3", 1, 2);
         cluster.awaitCallable(3);
         browser.open(cluster.url("/actuator/gossip"));
-        browser.await(".counts", "3 up");
+        browser.await("h1", "All 2 services are up. All 3 instances are up.");
 
         cluster.announce("stock-2", InstanceStatus.DRAINING);
 
         browser.await(".counts", "1 draining");
+        browser.await("h1", "2 of 3 instances are up.");
         browser.await("[data-show='stock-2']", "Finishing its calls before it stops.");
         assertPageIsClean();
 
         cluster.leave("stock-2");
 
         browser.await(".last-hour", "stopped");
+        assertPageIsClean();
+    }
+
+    @Test
+    void isCompleteWithoutTheModuleAndNamesAMemberThatHasIt() throws IOException {
+        cluster.start("stock", "5.0.3", 1, 2);
+        cluster.awaitCallable(3);
+        browser.open(cluster.url("/actuator/gossip?service=stock"));
+        browser.await("#page:not(:has(aside, .traffic, .share, .note)) h1", "All 3 instances are up.");
+        browser.click(".large-tiles [data-show='stock-1']");
+        browser.await("aside", "stock-1 is up.");
+        assertThat(browser.text("body")).doesNotContainPattern(ABOUT_REQUESTS);
+        save("few");
+        browser.click("[data-close]");
+
+        cluster.start("cart", "1.0.0", 1, 10);
+        browser.await(".services:not(:has(.calls))", "cart");
+        browser.await("h1", "All 13 instances are up.");
+        assertThat(browser.text("body")).doesNotContainPattern(ABOUT_REQUESTS);
+
+        cluster.addCalls("stock-1");
+        browser.await(".note", "stock-1 counts calls, and the command gossip calls lists them.");
+        cluster.addCalls("stock-2");
+        cluster.addPage("stock-2", 9090);
+        browser.await(".note:has(a[href$=':9090/gossip'])", "The page of stock-2 also shows the calls.");
+        assertThat(browser.text("body")).doesNotContainPattern(ABOUT_REQUESTS);
+        save("table");
+
+        browser.click(".services [data-query='stock']");
+        browser.await("h1", "All 2 are up.");
+        browser.click(".large-tiles [data-show='stock-2']");
+        browser.await("aside", "stock-2 is up.");
+        assertThat(browser.text("body")).doesNotContainPattern(ABOUT_REQUESTS).doesNotContain("gossip-discovery-calls");
         assertPageIsClean();
     }
 
@@ -54,26 +94,6 @@ class ClusterPageTest {
 
         browser.await(list, "Taken out of service");
         browser.await(list + ":not(:has([data-show='stock-1']))", "stock-2");
-        assertPageIsClean();
-    }
-
-    @Test
-    void showsWhyInstancesGetFewerCalls() {
-        cluster.start("stock", "5.0.3", 1, 4);
-        cluster.awaitCallable(5);
-        cluster.keepCalling("stock", "stock-3");
-        browser.open(cluster.url("/actuator/gossip"));
-
-        String list = "#called-less + ul ";
-        browser.await(list + "[data-show='stock-3']", "calls got an error, a 4xx or a redirect; on the others, 0 of");
-        browser.await(".large-tiles [data-show='stock-1']", "no requests measured");
-        browser.await("h1", "gateway avoids stock-3.");
-
-        browser.await(".last-hour", "got fewer calls from this application");
-        browser.click("h1 button");
-        browser.await("aside", "The log of stock-3");
-        browser.search("stock");
-        browser.await("h1", "All 4 are up.");
         assertPageIsClean();
     }
 
@@ -110,6 +130,7 @@ class ClusterPageTest {
         browser.open(cluster.url("/large"));
         browser.await(".counts", "500 up");
         print("500 instances on the page", start);
+        assertThat(browser.text("body")).doesNotContainPattern(ABOUT_REQUESTS);
         assertPageIsClean();
 
         start = System.nanoTime();
@@ -124,12 +145,45 @@ class ClusterPageTest {
         assertPageIsClean();
     }
 
+    @Test
+    void theExplanationOfADeathBeginsAfterTheLastRecovery() {
+        cluster.start("stock", "1.0.0", 1, 3);
+        cluster.awaitCallable(4);
+        browser.open(cluster.url("/actuator/gossip?show=stock-1"));
+        cluster.cutOff("stock-1");
+        browser.await("aside .steps", "Suspect.");
+        cluster.cutOff();
+        browser.await("aside .steps", "It refuted this.");
+        cluster.awaitAgreement();
+
+        cluster.kill("stock-1");
+
+        browser.await("aside .steps", "because its process has ended");
+        assertThat(browser.text("aside .steps"))
+                .doesNotContain("It refuted this.")
+                .containsOnlyOnce("Suspect.");
+    }
+
+    @Test
+    void aBlockedPageSaysWhy() {
+        browser.open(cluster.url("/large/strict"));
+        assertThat(browser.text("body")).contains("Content-Security-Policy");
+
+        browser.open(cluster.url("/actuator/gossip"));
+        browser.await("h1", "is here");
+        assertThat(browser.text("body")).doesNotContain("Content-Security-Policy");
+    }
+
     private void assertPageIsClean() {
         assertThat(browser.consoleMessages()).isEmpty();
         assertThat(browser.requests())
                 .isNotEmpty()
                 .allMatch(it -> it.startsWith(cluster.url("/")) || it.startsWith("data:"));
         assertThat(browser.accessibilityProblems()).isEmpty();
+    }
+
+    private void save(String name) throws IOException {
+        Files.write(Path.of("target", "discovery-" + name + ".png"), browser.picture("body", "footer"));
     }
 
     /** Prints a duration. The test does not fail because of it. */

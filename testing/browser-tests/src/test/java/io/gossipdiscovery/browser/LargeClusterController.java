@@ -1,6 +1,6 @@
 package io.gossipdiscovery.browser;
 
-import io.gossipdiscovery.internal.calls.metrics.CallGraph;
+import io.gossipdiscovery.internal.report.calls.CallGraph;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.MemberDescriptor;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.browser;
 
-import io.gossipdiscovery.internal.calls.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.Outcome;
 import io.gossipdiscovery.model.InstanceStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,100 +17,106 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class PicturesTest {
     private static final Path DIRECTORY = Path.of("../../docs/images");
 
-    private final Cluster cluster = new Cluster();
     private final Browser browser = new Browser("--hide-scrollbars", "--window-size=1200,1400");
 
     @AfterEach
     void close() {
         browser.close();
-        cluster.close();
     }
 
     @Test
     void aRolloutAndADeath() throws IOException {
-        cluster.start("cart", "1.14.2", 1, 9);
-        cluster.start("gateway", "6.1.0", 2, 3);
-        cluster.start("orders", "2.3.1", 1, 12);
-        cluster.start("stock", "5.0.3", 1, 9);
-        cluster.awaitCallable(33);
-        browser.open(cluster.url("/actuator/gossip"));
+        try (Cluster cluster = new Cluster()) {
+            cluster.start("cart", "1.14.2", 1, 9);
+            cluster.start("gateway", "6.1.0", 2, 3);
+            cluster.start("orders", "2.3.1", 1, 12);
+            cluster.start("stock", "5.0.3", 1, 9);
+            cluster.awaitCallable(33);
+            browser.open(cluster.url("/actuator/gossip"));
 
-        for (int i = 1; i <= 7; i++) {
-            cluster.start("orders", "2.4.0", 12 + i, 12 + i);
-            cluster.leave("orders-" + i);
+            for (int i = 1; i <= 7; i++) {
+                cluster.start("orders", "2.4.0", 12 + i, 12 + i);
+                cluster.leave("orders-" + i);
+            }
+            cluster.start("orders", "2.4.0", 20, 20);
+            cluster.announce("orders-20", InstanceStatus.STARTING);
+            cluster.announce("orders-8", InstanceStatus.DRAINING);
+            browser.await("h1", "orders rollout to 2.4.0: 7 of 11 done.");
+            cluster.awaitAgreement();
+            browser.await(".counts", "agree");
+            save("rollout", "body", ".services");
+
+            cluster.kill("stock-5");
+            browser.await("h1", "stock-5 has crashed");
+            cluster.awaitAgreement();
+            browser.await(".counts", "agree");
+            save("cluster", "body", "#not-called + .rows");
+
+            browser.click("[data-show='stock-5']");
+            browser.await("aside", "other members know");
+            save("death", "aside", "aside .steps");
         }
-        cluster.start("orders", "2.4.0", 20, 20);
-        cluster.announce("orders-20", InstanceStatus.STARTING);
-        cluster.announce("orders-8", InstanceStatus.DRAINING);
-        browser.await("h1", "orders rollout to 2.4.0: 7 of 11 done.");
-        cluster.awaitAgreement();
-        browser.await(".counts", "agree");
-        save("rollout", "body", ".services");
-
-        cluster.kill("stock-5");
-        browser.await("h1", "stock-5 has crashed");
-        cluster.awaitAgreement();
-        browser.await(".counts", "agree");
-        save("cluster", "body", "#not-called + .rows");
-
-        browser.click("[data-show='stock-5']");
-        browser.await("aside", "other members know");
-        save("death", "aside", "aside .steps");
     }
 
     @Test
     void anOutage() throws IOException {
-        cluster.start("cart", "1.14.2", 1, 6);
-        cluster.start("orders", "2.4.0", 1, 6);
-        cluster.start("payments", "3.2.0", 1, 1);
-        cluster.start("stock", "5.0.3", 1, 2);
-        cluster.awaitCallable(16);
-        browser.open(cluster.url("/actuator/gossip"));
+        try (Cluster cluster = new Cluster()) {
+            cluster.start("cart", "1.14.2", 1, 6);
+            cluster.start("orders", "2.4.0", 1, 6);
+            cluster.start("payments", "3.2.0", 1, 1);
+            cluster.start("stock", "5.0.3", 1, 2);
+            cluster.awaitCallable(16);
+            browser.open(cluster.url("/actuator/gossip"));
 
-        cluster.leave("payments-1");
-        cluster.kill("stock-1");
-        cluster.kill("stock-2");
-        browser.await(".counts", "2 dead");
-        List.of("order", "payments", "stock").forEach(cluster::failToCall);
-        browser.await("h1", "3 services have problems");
-        browser.await("#problems + ul", "Did you mean orders?");
-        cluster.awaitAgreement();
-        browser.await(".counts", "agree");
-        save("outage", "body", "#not-called + .rows");
+            cluster.leave("payments-1");
+            cluster.kill("stock-1");
+            cluster.kill("stock-2");
+            browser.await(".counts", "2 dead");
+            List.of("order", "payments", "stock").forEach(cluster::failToCall);
+            browser.await("h1", "2 services have problems: stock and payments.");
+            browser.await("#problems + ul", "Did you mean orders?");
+            cluster.awaitAgreement();
+            browser.await(".counts", "agree");
+            save("outage", "body", "#not-called + .rows");
+        }
     }
 
     @Test
     void aFailingInstance() throws IOException {
-        cluster.start("stock", "5.0.3", 1, 4);
-        cluster.awaitCallable(5);
-        cluster.keepCalling("stock", "stock-3");
-        browser.open(cluster.url("/actuator/gossip"));
+        try (Cluster cluster = Cluster.withCalls()) {
+            cluster.start("stock", "5.0.3", 1, 4);
+            cluster.awaitCallable(5);
+            cluster.keepCalling("stock", "stock-3");
+            browser.open(cluster.url("/actuator/gossip"));
 
-        browser.await("h1", "gateway avoids stock-3");
-        cluster.awaitAgreement();
-        browser.await(".counts", "agree");
-        save("outlier", "body", "#called-less + .rows");
+            browser.await("h1", "gateway avoids stock-3");
+            cluster.awaitAgreement();
+            browser.await(".counts", "agree");
+            save("outlier", "body", "#called-less + .rows");
+        }
     }
 
     @Test
     void aChainOfFailingCalls() throws IOException {
-        Stream.of("billing", "orders", "prices", "reports", "shop", "stock")
-                .forEach(it -> cluster.start(it, "1.4.0", 1, 3));
-        cluster.awaitCallable(19);
-        for (int i = 1; i <= 3; i++) {
-            cluster.keepCallingFrom("shop-" + i, "orders", 4, Outcome.TIMEOUT);
-            cluster.keepCallingFrom("orders-" + i, "stock", 4, Outcome.TIMEOUT);
-            cluster.keepCallingFrom("orders-" + i, "prices", 1, Outcome.SUCCESS);
+        try (Cluster cluster = Cluster.withCalls()) {
+            Stream.of("billing", "orders", "prices", "reports", "shop", "stock")
+                    .forEach(it -> cluster.start(it, "1.4.0", 1, 3));
+            cluster.awaitCallable(19);
+            for (int i = 1; i <= 3; i++) {
+                cluster.keepCallingFrom("shop-" + i, "orders", 4, Outcome.TIMEOUT);
+                cluster.keepCallingFrom("orders-" + i, "stock", 4, Outcome.TIMEOUT);
+                cluster.keepCallingFrom("orders-" + i, "prices", 1, Outcome.SUCCESS);
+            }
+            cluster.keepCallingFrom("orders-1", "billing", 1, Outcome.SUCCESS);
+            cluster.keepCallingFrom("reports-1", "prices", 1, Outcome.SUCCESS);
+            cluster.awaitAgreement();
+            browser.open(cluster.url("/actuator/gossip?service=orders"));
+            browser.setWidth(1400);
+            browser.await("h1 .fact", "2 services have problems: stock and orders.");
+            browser.backdateCallers();
+            browser.await(".counts", "agree");
+            save("callers", "body", ".callees li:last-child small:last-child");
         }
-        cluster.keepCallingFrom("orders-1", "billing", 1, Outcome.SUCCESS);
-        cluster.keepCallingFrom("reports-1", "prices", 1, Outcome.SUCCESS);
-        cluster.awaitAgreement();
-        browser.open(cluster.url("/actuator/gossip?service=orders"));
-        browser.setWidth(1400);
-        browser.await("h1 .fact", "2 services have problems: stock and orders.");
-        browser.backdateCallers();
-        browser.await(".counts", "agree");
-        save("callers", "body", ".callees li:last-child small:last-child");
     }
 
     private void save(String name, String first, String last) throws IOException {

@@ -19,7 +19,7 @@ class ProblemsOnThePageTest {
     private static final String AMBER = "h1.amber";
     private static final String LIST = "#problems + ul";
 
-    private final Cluster cluster = new Cluster();
+    private final Cluster cluster = Cluster.withCalls();
     private final Browser browser = new Browser();
 
     @AfterEach

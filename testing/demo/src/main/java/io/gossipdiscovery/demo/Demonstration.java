@@ -2,6 +2,7 @@ package io.gossipdiscovery.demo;
 
 import io.gossipdiscovery.demo.Faults.Fault;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Scanner;
@@ -44,7 +45,8 @@ public final class Demonstration implements AutoCloseable {
     private static final int CALLS_TO_COUNT = 60;
     private static final String FAILED = "failed";
 
-    private final SampleSystem system = new SampleSystem(CLUSTER, "--gossip.discovery.load-balancer.enabled=true");
+    private final SampleSystem system =
+            new SampleSystem(List.of(SampleProcess.CALLS), CLUSTER, "--gossip.discovery.load-balancer.enabled=true");
     private final Set<SampleProcess> sick = new HashSet<>();
     private final ScheduledExecutorService calls = Executors.newSingleThreadScheduledExecutor();
 

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.demo;
 
+import io.gossipdiscovery.calls.internal.balancer.Outcome;
 import io.gossipdiscovery.processes.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,6 +27,9 @@ final class SampleProcess {
     private static final Path JAR = Path.of(System.getProperty("sample.jar")).normalize();
     static final Path LOGS = JAR.resolveSibling("logs");
 
+    /** The jar of the module for calls. */
+    static final Path CALLS = locationOf(Outcome.class);
+
     private static final Pattern STARTED = Pattern.compile("Tomcat started on port (\\d+) ");
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
@@ -34,26 +38,32 @@ final class SampleProcess {
     private final ChildProcess process;
     private volatile int port;
 
-    /** Starts the process, and does not wait for it. The name becomes its instance id. */
-    SampleProcess(String profile, String name, List<String> settings) {
+    /**
+     * Starts the process, and does not wait for it. The name becomes its instance id.
+     *
+     * @param libraries jars to add to those of the sample
+     */
+    SampleProcess(String profile, String name, List<Path> libraries, List<String> settings) {
         this.name = name;
         try {
             Files.createDirectories(LOGS);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        process = ChildProcess.start(ChildProcess.jvm(arguments(profile, name, settings)), LOGS.resolve(name + ".log"));
+        process = ChildProcess.start(
+                ChildProcess.jvm(arguments(profile, name, libraries, settings)), LOGS.resolve(name + ".log"));
     }
 
-    private static List<String> arguments(String profile, String name, List<String> settings) {
+    private static List<String> arguments(String profile, String name, List<Path> libraries, List<String> settings) {
         List<String> arguments = new ArrayList<>();
         if (Boolean.getBoolean("sample.aot")) {
             arguments.addAll(List.of("-Dspring.aot.enabled=true", "-jar", JAR.toString()));
             // Processing ahead of time has activated both profiles, so they cannot decide the name.
             arguments.add("--spring.application.name=" + profile);
         } else {
-            URL faults = Faults.class.getProtectionDomain().getCodeSource().getLocation();
-            arguments.add("-Dloader.path=" + Path.of(URI.create(faults.toString())));
+            StringBuilder path = new StringBuilder("-Dloader.path=" + locationOf(Faults.class));
+            libraries.forEach(it -> path.append(',').append(it));
+            arguments.add(path.toString());
             arguments.addAll(List.of("-cp", JAR.toString()));
             arguments.add("org.springframework.boot.loader.launch.PropertiesLauncher");
             arguments.add("--spring.main.sources=" + Faults.class.getName());
@@ -64,6 +74,11 @@ final class SampleProcess {
         arguments.add("--gossip.discovery.instance-id=" + name);
         arguments.addAll(settings);
         return arguments;
+    }
+
+    private static Path locationOf(Class<?> type) {
+        URL location = type.getProtectionDomain().getCodeSource().getLocation();
+        return Path.of(URI.create(location.toString()));
     }
 
     String name() {

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.demo;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,13 +13,15 @@ import tools.jackson.databind.JsonNode;
 
 /** One process of {@code shop}, and the processes of {@code orders} that it calls. */
 final class SampleSystem implements AutoCloseable {
+    private final List<Path> libraries;
     private final SampleProcess shop;
     private final List<SampleProcess> orders = new ArrayList<>();
     private int ordersStarted;
 
-    /** Starts {@code shop}, and does not wait for it. */
-    SampleSystem(String... settings) {
-        shop = new SampleProcess("shop", "shop-1", List.of(settings));
+    /** Starts {@code shop}, and does not wait for it. All processes get the libraries. */
+    SampleSystem(List<Path> libraries, String... settings) {
+        this.libraries = libraries;
+        shop = new SampleProcess("shop", "shop-1", libraries, List.of(settings));
     }
 
     SampleProcess shop() {
@@ -37,7 +40,7 @@ final class SampleSystem implements AutoCloseable {
     /** Starts instances of {@code orders}, and waits until {@code shop} lists them. */
     void startOrders(int count, String... settings) {
         for (int i = 0; i < count; i++) {
-            orders.add(new SampleProcess("orders", "orders-" + ++ordersStarted, List.of(settings)));
+            orders.add(new SampleProcess("orders", "orders-" + ++ordersStarted, libraries, List.of(settings)));
         }
         awaitListed();
     }

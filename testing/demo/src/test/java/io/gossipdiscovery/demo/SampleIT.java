@@ -25,7 +25,8 @@ class SampleIT {
     private static final String GRACE = "--gossip.discovery.shutdown.grace=30s";
 
     @AutoClose
-    private final SampleSystem system = new SampleSystem(PORT + 0, SEEDS, CLUSTER, CONNECT_TIMEOUT, READ_TIMEOUT);
+    private final SampleSystem system =
+            new SampleSystem(List.of(), PORT + 0, SEEDS, CLUSTER, CONNECT_TIMEOUT, READ_TIMEOUT);
 
     private final SampleProcess shop = system.shop();
     private int calls;

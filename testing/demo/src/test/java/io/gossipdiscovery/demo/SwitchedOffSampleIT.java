@@ -25,12 +25,18 @@ class SwitchedOffSampleIT {
         processes.forEach(SampleProcess::kill);
     }
 
+    /** The sample lacks the module for calls, which neither the fallback nor the load balancer's switch then needs. */
     @Test
     @DisabledIfSystemProperty(named = "sample.aot", matches = "true")
     void shopCallsOrdersThroughTheFallback() {
         SampleProcess orders = start("orders", OFF, FALLBACK + "http://{service}");
-        SampleProcess shop =
-                start("shop", OFF, FALLBACK + orders.url(), SampleIT.CONNECT_TIMEOUT, SampleIT.READ_TIMEOUT);
+        SampleProcess shop = start(
+                "shop",
+                OFF,
+                CallsModuleIT.LOAD_BALANCER,
+                FALLBACK + orders.url(),
+                SampleIT.CONNECT_TIMEOUT,
+                SampleIT.READ_TIMEOUT);
 
         assertThat(shop.get("/").get("servedBy").asString()).isEqualTo(orders.name());
     }
@@ -54,7 +60,7 @@ class SwitchedOffSampleIT {
     }
 
     private SampleProcess start(String profile, String... settings) {
-        processes.add(new SampleProcess(profile, profile + "-off", List.of(settings)));
+        processes.add(new SampleProcess(profile, profile + "-off", List.of(), List.of(settings)));
         return processes.get(processes.size() - 1);
     }
 }

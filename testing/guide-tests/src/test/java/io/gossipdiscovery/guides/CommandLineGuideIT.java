@@ -75,7 +75,7 @@ class CommandLineGuideIT extends GuideWalkthrough {
                 .build(
                         network,
                         "shop.jar",
-                        Set.of(STARTER),
+                        Set.of(STARTER, Dependency.CALLS),
                         "spring.application.name: shop",
                         "gossip.discovery.load-balancer.enabled: true");
         Machine laptop = on("10.0.0.1");

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 /** A library on the class path of the tests that an application gets only if it asks for it. */
 enum Dependency {
     STARTER("gossip-discovery-(core|spring-boot-starter)"),
+    CALLS("gossip-discovery-calls"),
     BUS(".*spring-cloud-(bus|stream|function)|spring-integration"),
     MIGRATION("gossip-discovery-migration"),
     EUREKA_CLIENT("spring-cloud-netflix-eureka-client|eureka-(client|core)-\\d"),

@@ -29,7 +29,7 @@ class BootLinesTest {
 
     /** None of them imports the BOM of Spring Cloud, so our POMs decide on its version. */
     enum Project {
-        RIGHT_3(BOOT_3, BUS_3, STARTER_3, "gossip-discovery-test"),
+        RIGHT_3(BOOT_3, BUS_3, STARTER_3, "gossip-discovery-calls", "gossip-discovery-test"),
         RIGHT_4(BOOT_4, BUS_4, STARTER_4),
         WRONG_3(BOOT_3, STARTER_4),
         WRONG_4(BOOT_4, STARTER_3),

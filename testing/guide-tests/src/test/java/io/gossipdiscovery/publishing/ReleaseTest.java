@@ -49,6 +49,7 @@ class ReleaseTest {
             BOOT3_STARTER,
             BOOT3_BUS,
             GRPC,
+            "gossip-discovery-calls",
             "gossip-discovery-migration",
             "gossip-discovery-spring-boot-admin",
             "gossip-discovery-test");

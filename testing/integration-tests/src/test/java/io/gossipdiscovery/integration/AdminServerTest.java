@@ -146,7 +146,7 @@ class AdminServerTest {
         applications.start(
                 "third-admin",
                 Admin.class,
-                "spring.autoconfigure.exclude=" + GossipAdminAutoConfiguration.class.getName());
+                Applications.WITHOUT_CALLS + "," + GossipAdminAutoConfiguration.class.getName());
         assertThat(output).containsOnlyOnce(advice);
     }
 

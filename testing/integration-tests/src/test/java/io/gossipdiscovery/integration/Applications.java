@@ -1,5 +1,6 @@
 package io.gossipdiscovery.integration;
 
+import io.gossipdiscovery.spring.calls.GossipCallsAutoConfiguration;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,12 +16,20 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * Starts applications on free ports, in a cluster of their own. The first one with a node is the
- * seed of the others.
+ * seed of the others. They run without the module for calls, unless they get {@link #CALLS} or {@link #LOAD_BALANCER}.
  */
 final class Applications implements AutoCloseable {
+    /** The default, with which an application behaves as if the module for calls were not on the class path. */
+    static final String WITHOUT_CALLS = "spring.autoconfigure.exclude=" + GossipCallsAutoConfiguration.class.getName();
+
+    /** Adds the module for calls. */
+    static final String CALLS = "spring.autoconfigure.exclude=";
+
+    /** Adds the module for calls, and switches its load balancer on. */
     static final String LOAD_BALANCER = "gossip.discovery.load-balancer.enabled=true";
 
     private static final List<String> DEFAULTS = List.of(
+            WITHOUT_CALLS,
             "server.port=0",
             "gossip.discovery.bind.port=0",
             "gossip.discovery.shutdown.drain=50ms",
@@ -64,6 +73,9 @@ final class Applications implements AutoCloseable {
         }
         all.addAll(common);
         all.addAll(List.of(properties));
+        if (all.contains(LOAD_BALANCER)) {
+            all.add(CALLS);
+        }
         Map<String, String> arguments = new LinkedHashMap<>();
         all.forEach(pair -> arguments.put(pair.split("=")[0], "--" + pair));
         arguments.values().removeIf(it -> !it.contains("="));

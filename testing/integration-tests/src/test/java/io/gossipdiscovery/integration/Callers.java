@@ -11,7 +11,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.integration.CallerApplications.Reactive;
 import io.gossipdiscovery.integration.CallerApplications.Servlet;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
+import io.gossipdiscovery.spring.calls.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

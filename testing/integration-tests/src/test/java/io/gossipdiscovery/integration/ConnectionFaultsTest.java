@@ -11,7 +11,7 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.integration.Callers.Caller;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
+import io.gossipdiscovery.spring.calls.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.net.URI;

@@ -41,12 +41,10 @@ class DevtoolsTest {
     private Process process;
 
     @BeforeEach
-    void start() throws IOException {
+    void start() {
         watcher = applications.start("watcher", ShopApplication.class).getBean(GossipNode.class);
         GossipDiscovery node = watcher.discovery();
         node.watch(node::members, this::recordStatuses, Runnable::run);
-        process = startInDevelopment();
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     }
 
     @AfterEach
@@ -60,6 +58,18 @@ class DevtoolsTest {
 
     @Test
     void aRestartedApplicationLeavesTheClusterAndItsMemoryIsFreed() throws Exception {
+        checkRestarts(Applications.WITHOUT_CALLS);
+    }
+
+    @Test
+    @Tag("release")
+    void theSameHoldsWithTheModuleForCalls() throws Exception {
+        checkRestarts(Applications.CALLS);
+    }
+
+    private void checkRestarts(String module) throws Exception {
+        process = startInDevelopment(module);
+        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
         CatalogEntry previous = awaitInstanceAfter(null);
         DocumentContext state = state(previous);
         assertThat(state.<Boolean>read("$.sharesLoader")).isFalse();
@@ -118,7 +128,7 @@ class DevtoolsTest {
         return String.valueOf(shop.instance().port());
     }
 
-    private Process startInDevelopment() throws IOException {
+    private Process startInDevelopment(String module) throws IOException {
         Path output = Files.createDirectories(Path.of("target", "devtools")).resolve("shop.log");
         File file = output.toFile();
         return new ProcessBuilder(
@@ -130,6 +140,7 @@ class DevtoolsTest {
                         "-cp",
                         System.getProperty("java.class.path"),
                         RestartingApplication.class.getName(),
+                        "--" + module,
                         "--spring.application.name=shop",
                         "--spring.main.web-application-type=servlet",
                         "--spring.devtools.livereload.enabled=false",

@@ -9,7 +9,7 @@ import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
+import io.gossipdiscovery.spring.calls.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.net.Socket;

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -45,13 +46,21 @@ class GatewayTest {
     private static final String ROUTES = "spring.cloud.gateway.server.webflux.routes";
     private static final String EJECT_FOR_LONG = "gossip.discovery.load-balancer.ejection-time=1m";
 
-    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
+    private final Applications applications = new Applications();
     private ConfigurableApplicationContext gateway;
+    private ConfigurableApplicationContext balanced;
 
     @BeforeAll
     void start() {
-        gateway = applications.start(
-                WebApplicationType.REACTIVE, "gateway", Gateway.class, EJECT_FOR_LONG, WEBFLUX_GATEWAY, LOCATOR);
+        gateway = applications.start(WebApplicationType.REACTIVE, "gateway", Gateway.class, WEBFLUX_GATEWAY, LOCATOR);
+        balanced = applications.start(
+                WebApplicationType.REACTIVE,
+                "balanced",
+                Gateway.class,
+                Applications.LOAD_BALANCER,
+                EJECT_FOR_LONG,
+                WEBFLUX_GATEWAY,
+                LOCATOR);
     }
 
     @AfterAll
@@ -114,21 +123,35 @@ class GatewayTest {
     }
 
     @Test
+    void aDeadInstanceGetsNoCallsOnceGossipHasNoticed() throws Exception {
+        ConfigurableApplicationContext mvcGateway = applications.start("mvc-gateway", MvcGateway.class);
+        ConfigurableApplicationContext one = applications.start("orders", ShopApplication.class);
+        ConfigurableApplicationContext other = applications.start("orders", ShopApplication.class);
+        awaitAnswers(gateway, "orders", one, other);
+        awaitAnswers(mvcGateway, "orders", one, other);
+
+        Applications.kill(one);
+
+        for (ConfigurableApplicationContext each : List.of(gateway, mvcGateway)) {
+            DiscoveryClient discovery = each.getBean(DiscoveryClient.class);
+            await().atMost(LIMIT).until(() -> discovery.getInstances("orders").size() == 1);
+            for (int i = 0; i < CALLS; i++) {
+                assertThat(get(each, "orders").body()).as(each.getId()).isEqualTo(Applications.port(other));
+            }
+        }
+    }
+
+    @Test
     void aDeadInstanceIsCalledAtMostOnce() throws Exception {
         ConfigurableApplicationContext one = applications.start("stock", ShopApplication.class);
         ConfigurableApplicationContext other = applications.start("stock", ShopApplication.class);
-        Set<String> both = Set.of(Applications.port(one), Applications.port(other));
-        Set<String> answered = new HashSet<>();
-        await().atMost(LIMIT).until(() -> {
-            answered.add(get(gateway, "stock").body());
-            return answered.containsAll(both);
-        });
+        awaitAnswers(balanced, "stock", one, other);
 
         Applications.kill(one);
 
         List<Integer> refused = new ArrayList<>();
         for (int i = 0; i < CALLS; i++) {
-            HttpResponse<String> answer = get(gateway, "stock");
+            HttpResponse<String> answer = get(balanced, "stock");
             if (answer.statusCode() == 200) {
                 assertThat(answer.body()).isEqualTo(Applications.port(other));
             } else {
@@ -140,8 +163,9 @@ class GatewayTest {
 
     @Test
     void anInstanceWithAWrongPortCostsOneCall() throws Exception {
-        ConfigurableApplicationContext mvcGateway = applications.start("mvc-gateway", MvcGateway.class);
-        List<ConfigurableApplicationContext> gateways = List.of(gateway, mvcGateway);
+        ConfigurableApplicationContext mvcGateway =
+                applications.start("balanced-mvc", MvcGateway.class, Applications.LOAD_BALANCER);
+        List<ConfigurableApplicationContext> gateways = List.of(balanced, mvcGateway);
         applications.start("prices", ShopApplication.class);
         for (ConfigurableApplicationContext each : gateways) {
             await().atMost(LIMIT).until(() -> get(each, "prices").statusCode() == 200);
@@ -175,6 +199,16 @@ class GatewayTest {
         await().atMost(LIMIT).until(() -> get(gateway, "cart").statusCode() == 404);
     }
 
+    private static void awaitAnswers(
+            ConfigurableApplicationContext gateway, String service, ConfigurableApplicationContext... instances) {
+        List<String> ports = Stream.of(instances).map(Applications::port).toList();
+        Set<String> answered = new HashSet<>();
+        await().atMost(LIMIT).until(() -> {
+            answered.add(get(gateway, service).body());
+            return answered.containsAll(ports);
+        });
+    }
+
     private static HttpResponse<String> get(ConfigurableApplicationContext gateway, String service)
             throws IOException, InterruptedException {
         return Http.get(Applications.port(gateway), "/" + service + "/port");
@@ -188,11 +222,15 @@ class GatewayTest {
     @EnableAutoConfiguration
     static class MvcGateway {
         @Bean
-        RouterFunction<ServerResponse> prices() {
-            return GatewayRouterFunctions.route("prices")
-                    .route(RequestPredicates.path("/prices/**"), HandlerFunctions.http())
+        RouterFunction<ServerResponse> routes() {
+            return route("orders").and(route("prices"));
+        }
+
+        private static RouterFunction<ServerResponse> route(String service) {
+            return GatewayRouterFunctions.route(service)
+                    .route(RequestPredicates.path("/" + service + "/**"), HandlerFunctions.http())
                     .before(BeforeFilterFunctions.stripPrefix(1))
-                    .filter(LoadBalancerFilterFunctions.lb("prices"))
+                    .filter(LoadBalancerFilterFunctions.lb(service))
                     .build();
         }
     }

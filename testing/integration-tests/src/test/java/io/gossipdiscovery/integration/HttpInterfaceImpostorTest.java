@@ -27,7 +27,18 @@ class HttpInterfaceImpostorTest {
     @ParameterizedTest
     @ValueSource(classes = {WithRestClient.class, WithWebClient.class})
     void anImpostorGetsNoRequest(Class<?> source) throws IOException {
-        try (Applications applications = new Applications(Applications.LOAD_BALANCER)) {
+        // With round robin, one of two calls goes to each instance.
+        assertProtected(source, 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {WithRestClient.class, WithWebClient.class})
+    void anImpostorGetsNoRequestAndCostsAtMostOneCall(Class<?> source) throws IOException {
+        assertProtected(source, 3, Applications.LOAD_BALANCER);
+    }
+
+    private static void assertProtected(Class<?> source, int calls, String... properties) throws IOException {
+        try (Applications applications = new Applications(properties)) {
             ApplicationContext caller = applications.start(
                     "caller",
                     source,
@@ -40,7 +51,7 @@ class HttpInterfaceImpostorTest {
                 try (Backend fake = impostor.start();
                         Backend real = Backend.with(Certificate.STORE)) {
                     register(caller, impostor.instance(fake), realInstance(real));
-                    assertThat(Stream.generate(() -> catchThrowable(store::get)).limit(3))
+                    assertThat(Stream.generate(() -> catchThrowable(store::get)).limit(calls))
                             .filteredOn(Objects::nonNull)
                             .hasSizeLessThanOrEqualTo(1);
 

@@ -27,11 +27,11 @@ import org.springframework.context.annotation.Bean;
 @TestInstance(Lifecycle.PER_CLASS)
 class ImpostorTest {
     static final String HOST = "a.store.shop.internal";
-    private static final int CALLS = 4;
+    private static final String RECIPE = "spring.main.sources=" + Recipe.class.getName();
 
-    private final Callers protectedCallers =
-            new Callers(Applications.LOAD_BALANCER, "spring.main.sources=" + Recipe.class.getName());
-    private final Callers control = new Callers(Applications.LOAD_BALANCER);
+    private final Callers protectedCallers = new Callers(RECIPE);
+    private final Callers balanced = new Callers(Applications.LOAD_BALANCER, RECIPE);
+    private final Callers control = new Callers();
 
     static class Recipe {
         @Bean
@@ -74,6 +74,7 @@ class ImpostorTest {
     @AfterAll
     void close() {
         protectedCallers.close();
+        balanced.close();
         control.close();
     }
 
@@ -83,14 +84,25 @@ class ImpostorTest {
 
     @ParameterizedTest
     @MethodSource("clients")
+    void anImpostorGetsNoRequest(String client) throws IOException {
+        // With round robin, one of two calls goes to each instance.
+        assertProtected(protectedCallers.byName.get(client), 2);
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
     void anImpostorGetsNoRequestAndCostsAtMostOneCall(String client) throws IOException {
-        Caller caller = protectedCallers.byName.get(client);
+        assertProtected(balanced.byName.get(client), 4);
+    }
+
+    /** Checks that no impostor gets a request, and that each makes at most one of so many calls fail. */
+    private static void assertProtected(Caller caller, int calls) throws IOException {
         for (Impostor impostor : Impostor.values()) {
             try (Backend fake = impostor.start();
                     Backend real = Backend.with(Certificate.STORE)) {
                 register(caller.application(), impostor.instance(fake), realInstance(real));
                 assertThat(Stream.generate(() -> caller.succeeds("http", "GET", ""))
-                                .limit(CALLS))
+                                .limit(calls))
                         .as("beside %s", impostor)
                         .filteredOn(succeeded -> !succeeded)
                         .hasSizeLessThanOrEqualTo(1);

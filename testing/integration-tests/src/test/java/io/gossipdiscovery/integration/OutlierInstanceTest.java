@@ -5,14 +5,14 @@ import static io.gossipdiscovery.integration.Http.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.calls.internal.balancer.Balancer;
+import io.gossipdiscovery.calls.internal.balancer.CandidateSubset;
+import io.gossipdiscovery.calls.internal.balancer.Outcome;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.integration.Callers.Caller;
-import io.gossipdiscovery.internal.calls.balancer.Balancer;
-import io.gossipdiscovery.internal.calls.balancer.CandidateSubset;
-import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.calls.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
-import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.time.Duration;

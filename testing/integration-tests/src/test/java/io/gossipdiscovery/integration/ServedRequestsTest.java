@@ -3,9 +3,9 @@ package io.gossipdiscovery.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.internal.calls.balancer.CallCounts;
-import io.gossipdiscovery.internal.calls.balancer.CallSeries;
-import io.gossipdiscovery.internal.calls.metrics.CallReport;
+import io.gossipdiscovery.calls.internal.balancer.CallCounts;
+import io.gossipdiscovery.calls.internal.balancer.CallSeries;
+import io.gossipdiscovery.calls.internal.metrics.CallReport;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.node.ReadOnlyRequest;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
@@ -63,7 +63,7 @@ class ServedRequestsTest {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
-    private final Applications applications = new Applications();
+    private final Applications applications = new Applications(Applications.CALLS);
     private final Map<String, ConfigurableApplicationContext> all = new TreeMap<>();
 
     @BeforeAll
@@ -194,8 +194,9 @@ class ServedRequestsTest {
     private CallReport report(String name) {
         NodeLifecycle node = all.get(name).getBean(NodeLifecycle.class);
         try {
-            return new NodeClient(node.config())
+            byte[] answer = new NodeClient(node.config())
                     .request(node.discovery().self().address(), new ReadOnlyRequest.Calls(0));
+            return CallReport.decode(answer).orElseThrow();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -19,9 +19,11 @@ import org.springframework.util.FileSystemUtils;
  * load-balanced client throughout, so it is also a caller that has adopted gossip first.
  */
 @ExtendWith(KubernetesExtension.class)
+@StorefrontWithCalls
 @Tag("release")
 class AdoptionGuideIT {
-    private static final String WITH_STARTER = "images: [{name: example/without-gossip, newName: example/orders}]\n";
+    private static final String WITH_STARTER =
+            "images: [{name: example/without-gossip, newName: example/with-calls}]\n";
 
     private final GuidePage page = new GuidePage("kubernetes.md", AdoptionGuideIT.class);
 

@@ -29,7 +29,9 @@ final class KubernetesExtension implements BeforeEachCallback, AfterEachCallback
     public Shop resolveParameter(ParameterContext parameter, ExtensionContext context) {
         ExtensionContext.Store store = store(context);
         Cluster cluster = store.computeIfAbsent(Cluster.class, type -> Cluster.open(), Cluster.class);
-        return store.computeIfAbsent(Shop.class, type -> new Shop(cluster), Shop.class);
+        Shop shop = store.computeIfAbsent(Shop.class, type -> new Shop(cluster), Shop.class);
+        shop.setStorefrontHasCalls(context.getRequiredTestClass().isAnnotationPresent(StorefrontWithCalls.class));
+        return shop;
     }
 
     @Override

@@ -72,6 +72,12 @@ final class Namespace implements AutoCloseable {
         kubectl("patch", "deployment", deployment, "--patch", patch);
     }
 
+    /** Changes the image of an application, and waits for its new pods. */
+    void rollOut(String application, String image) {
+        kubectl("set", "image", "deployment/" + application, application + "=" + image);
+        awaitRollout(application);
+    }
+
     Pod pod(String pod) {
         return Pod.of(JsonMapper.shared().readTree(kubectl("get", "pod", pod, "-ojson")));
     }

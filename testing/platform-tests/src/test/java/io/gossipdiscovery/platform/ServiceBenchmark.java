@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * strikes each pod in turn, because it is a matter of luck to which pods the keep-alive connections lead.
  */
 @ExtendWith(KubernetesExtension.class)
+@StorefrontWithCalls
 class ServiceBenchmark {
     /** The length of each fault. It is shorter than the liveness probe needs for a restart. */
     private static final int SECONDS = 15;
@@ -38,18 +39,8 @@ class ServiceBenchmark {
                       lifecycle: {preStop: {sleep: {seconds: 5}}}
             """;
 
-    /** The default mode, on the machine of the other caller so that the loss of a machine strikes both alike. */
-    private static final String DEFAULT_MODE = """
-            spec:
-              template:
-                spec:
-                  nodeName: %s
-                  containers:
-                    - name: payments
-                      env:
-                        - {name: GOSSIP_DISCOVERY_LOADBALANCER_ENABLED, value: "false"}
-                        - {name: GOSSIP_DISCOVERY_LOADBALANCER_FALLBACK, value: ""}
-            """;
+    /** The caller with the starter alone shares the other caller's machine, so that a lost machine strikes both alike. */
+    private static final String ON_MACHINE = "spec: {template: {spec: {nodeName: %s}}}";
 
     /** The calls of the same period, from the caller in the default mode and from those with our load balancer. */
     private record Sample(Calls byDefault, Calls balanced) {}
@@ -74,7 +65,7 @@ class ServiceBenchmark {
         namespace.addApplication("payments");
         namespace.patch(
                 "payments",
-                DEFAULT_MODE.formatted(namespace.pod(shop.awaitStorefront()).node()));
+                ON_MACHINE.formatted(namespace.pod(shop.awaitStorefront()).node()));
         namespace.awaitRollout("payments");
         call("orders");
         traffic.continueFor(SECONDS);
@@ -122,6 +113,7 @@ class ServiceBenchmark {
     /** Each of these callers has to learn of the fault by itself. */
     private void quietCallers() {
         namespace.addApplication("checkout");
+        namespace.rollOut("checkout", Image.WITH_CALLS);
         namespace.kubectl("scale", "deployment/checkout", "--replicas=" + QUIET_CALLERS);
         List<Traffic> quiet = namespace.awaitReady("app=checkout", QUIET_CALLERS).stream()
                 .map(pod -> new Traffic(path -> namespace.get(pod, path), "orders", "orders", 3000))

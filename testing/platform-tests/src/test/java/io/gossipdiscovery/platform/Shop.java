@@ -15,6 +15,7 @@ final class Shop implements AutoCloseable {
     private final Cluster cluster;
     private final Namespace namespace;
     private String key = Keys.FIRST;
+    private boolean storefrontHasCalls;
 
     /** Starts all pods at once, and does not wait for them. */
     Shop(Cluster cluster) {
@@ -48,6 +49,14 @@ final class Shop implements AutoCloseable {
     List<String> awaitOrders() {
         namespace.awaitRollout("orders");
         return namespace.awaitReady(ORDERS, REPLICAS);
+    }
+
+    /** Replaces the storefront if it runs the other image. */
+    void setStorefrontHasCalls(boolean hasCalls) {
+        if (hasCalls != storefrontHasCalls) {
+            storefrontHasCalls = hasCalls;
+            namespace.rollOut("storefront", hasCalls ? Image.WITH_CALLS : "example/storefront:1");
+        }
     }
 
     String awaitStorefront() {

@@ -91,7 +91,7 @@ class SwitchOffIT {
         Files.writeString(
                 manifests.resolve("existing.yaml"),
                 Files.readString(Path.of("src/test/resources/existing.yaml"))
-                        .replace("example/without-gossip", "example/orders")
+                        .replace("example/without-gossip:1", Image.WITH_CALLS)
                         .replace("{UPSTREAM_URL:", "{UPSTREAM_BALANCED: 'true', UPSTREAM_URL:"));
         FileSystemUtils.copyRecursively(Namespace.MANIFESTS.resolve("gossip"), manifests.resolve("gossip"));
         Files.writeString(

@@ -103,11 +103,12 @@ abstract class Rollouts {
         ConfigurableApplicationContext stays = instance(old);
         ConfigurableApplicationContext stops = instance(both);
         ConfigurableApplicationContext crashes = instance(both);
-        String[] settings = {
-            LONG_CACHE,
-            "spring.cloud.discovery.reactive.enabled=" + isReactive,
-            "gossip.discovery.load-balancer.enabled=" + hasLoadBalancer
-        };
+        List<String> all =
+                new ArrayList<>(List.of(LONG_CACHE, "spring.cloud.discovery.reactive.enabled=" + isReactive));
+        if (hasLoadBalancer) {
+            all.addAll(List.of("spring.autoconfigure.exclude=", "gossip.discovery.load-balancer.enabled=true"));
+        }
+        String[] settings = all.toArray(String[]::new);
         ConfigurableApplicationContext before = caller(old, settings);
         ConfigurableApplicationContext after = caller(both, settings);
         for (ConfigurableApplicationContext caller : List.of(before, after)) {

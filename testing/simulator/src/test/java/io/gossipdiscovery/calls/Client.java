@@ -1,18 +1,18 @@
 package io.gossipdiscovery.calls;
 
 import io.gossipdiscovery.calls.Rule.Wish;
+import io.gossipdiscovery.calls.internal.NamedBalancer;
+import io.gossipdiscovery.calls.internal.balancer.Balancer;
+import io.gossipdiscovery.calls.internal.balancer.Call;
+import io.gossipdiscovery.calls.internal.balancer.CandidateSubset;
+import io.gossipdiscovery.calls.internal.balancer.CheckRequest;
+import io.gossipdiscovery.calls.internal.balancer.Outcome;
 import io.gossipdiscovery.catalog.Selection;
-import io.gossipdiscovery.internal.calls.NamedBalancer;
-import io.gossipdiscovery.internal.calls.balancer.Balancer;
-import io.gossipdiscovery.internal.calls.balancer.Call;
-import io.gossipdiscovery.internal.calls.balancer.CandidateSubset;
-import io.gossipdiscovery.internal.calls.balancer.CheckRequest;
-import io.gossipdiscovery.internal.calls.balancer.ConnectionFailure;
-import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.catalog.PriorityOrder;
 import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.report.calls.ConnectionFailure;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.calls;
 
-import io.gossipdiscovery.internal.calls.balancer.Balancer;
-import io.gossipdiscovery.internal.calls.balancer.BalancerEvent;
-import io.gossipdiscovery.internal.calls.balancer.Call;
-import io.gossipdiscovery.internal.calls.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.Balancer;
+import io.gossipdiscovery.calls.internal.balancer.BalancerEvent;
+import io.gossipdiscovery.calls.internal.balancer.Call;
+import io.gossipdiscovery.calls.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;

@@ -3,7 +3,7 @@ package io.gossipdiscovery.calls;
 import io.gossipdiscovery.calls.Fault.ColdStart;
 import io.gossipdiscovery.calls.Scenario.Request;
 import io.gossipdiscovery.calls.Server.Answer;
-import io.gossipdiscovery.internal.calls.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.catalog.Target;
 import java.util.ArrayList;
 import java.util.List;

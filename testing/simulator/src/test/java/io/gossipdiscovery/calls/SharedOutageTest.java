@@ -2,8 +2,8 @@ package io.gossipdiscovery.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.calls.balancer.Balancer;
-import io.gossipdiscovery.internal.calls.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.Balancer;
+import io.gossipdiscovery.calls.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;

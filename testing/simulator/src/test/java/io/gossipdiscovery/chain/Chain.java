@@ -1,10 +1,9 @@
 package io.gossipdiscovery.chain;
 
-import io.gossipdiscovery.internal.calls.balancer.CallSeries;
-import io.gossipdiscovery.internal.calls.diagnosis.CallSurvey;
-import io.gossipdiscovery.internal.calls.diagnosis.Diagnosis;
+import io.gossipdiscovery.calls.internal.balancer.CallSeries;
+import io.gossipdiscovery.calls.internal.diagnosis.CallSurvey;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
-import io.gossipdiscovery.internal.node.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -130,14 +129,10 @@ final class Chain {
     /** Returns what the page shows about the calls. */
     Diagnosis look() {
         CallSurvey survey = new CallSurvey(members(), keeper.catalog(), any -> false, time());
-        ReadOnlyRequest.Calls request = new ReadOnlyRequest.Calls(survey.phase());
         List<Member> asked = survey.toAsk();
         replicas.stream()
                 .filter(it -> asked.contains(it.member))
-                .forEach(it -> survey.add(
-                        it.member,
-                        request.decodeResponse(it.calls.answer(request.phase(), nanos()))
-                                .orElseThrow()));
+                .forEach(it -> survey.addResponse(it.member, it.calls.answer(survey.phase(), nanos())));
         return survey.evaluate();
     }
 }

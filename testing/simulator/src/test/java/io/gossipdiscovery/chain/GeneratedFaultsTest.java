@@ -3,10 +3,9 @@ package io.gossipdiscovery.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.calls.diagnosis.Diagnosis;
-import io.gossipdiscovery.internal.calls.diagnosis.OwnCalls;
-import io.gossipdiscovery.internal.calls.metrics.CallGraph.Metrics;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.report.calls.CallGraph.Metrics;
+import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.internal.report.problems.ProblemTracker;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.sim.runtime.SeedCount;
@@ -96,7 +95,7 @@ class GeneratedFaultsTest {
     @Test
     void aRecurringFaultIsListedAndLogged() {
         generate(() -> {
-            ProblemTracker log = new ProblemTracker(chain.of("orders").get(0).balancers, OwnCalls::problemsOf);
+            ProblemTracker log = new ProblemTracker(chain.of("orders").get(0).balancers);
             BooleanSupplier isLogged = () -> !log.update(CatalogSnapshot.empty(), List.of(), chain.nanos())
                     .isEmpty();
             IntStream.range(0, 30).forEach(it -> chain.in(it, isLogged::getAsBoolean));

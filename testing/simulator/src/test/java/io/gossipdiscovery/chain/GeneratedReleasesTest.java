@@ -2,7 +2,7 @@ package io.gossipdiscovery.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.calls.diagnosis.Diagnosis;
+import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.sim.runtime.SeedCount;
 import java.util.List;
 import java.util.function.Consumer;

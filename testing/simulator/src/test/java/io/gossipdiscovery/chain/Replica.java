@@ -1,12 +1,12 @@
 package io.gossipdiscovery.chain;
 
-import io.gossipdiscovery.internal.calls.NamedBalancer;
-import io.gossipdiscovery.internal.calls.balancer.Balancer;
-import io.gossipdiscovery.internal.calls.balancer.Call;
-import io.gossipdiscovery.internal.calls.balancer.CallWindow;
-import io.gossipdiscovery.internal.calls.balancer.Outcome;
-import io.gossipdiscovery.internal.calls.metrics.LocalCalls;
-import io.gossipdiscovery.internal.calls.metrics.ServedRequests.Failure;
+import io.gossipdiscovery.calls.internal.LocalCalls;
+import io.gossipdiscovery.calls.internal.NamedBalancer;
+import io.gossipdiscovery.calls.internal.balancer.Balancer;
+import io.gossipdiscovery.calls.internal.balancer.Call;
+import io.gossipdiscovery.calls.internal.balancer.CallWindow;
+import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.metrics.ServedRequests.Failure;
 import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.model.Instance;

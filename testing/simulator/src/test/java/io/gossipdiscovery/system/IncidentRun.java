@@ -1,7 +1,7 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.calls.diagnosis.Diagnosis;
+import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.system.Incident.Kind;
 import io.gossipdiscovery.system.Pod.Attempt;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.system;
 
+import io.gossipdiscovery.calls.internal.NamedBalancer;
 import io.gossipdiscovery.diagnostics.JoinStatus;
-import io.gossipdiscovery.internal.calls.NamedBalancer;
 import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;

@@ -1,12 +1,13 @@
 package io.gossipdiscovery.system;
 
+import io.gossipdiscovery.calls.internal.diagnosis.CallDiagnoser;
+import io.gossipdiscovery.calls.internal.diagnosis.CallSurvey;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.calls.diagnosis.CallSurvey;
-import io.gossipdiscovery.internal.calls.diagnosis.Diagnoser;
-import io.gossipdiscovery.internal.calls.diagnosis.Diagnosis;
-import io.gossipdiscovery.internal.calls.metrics.CallGraph;
 import io.gossipdiscovery.internal.node.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.SharedResult;
+import io.gossipdiscovery.internal.report.calls.CallGraph;
+import io.gossipdiscovery.internal.report.diagnosis.Diagnoser;
+import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.model.Member;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,8 +46,10 @@ final class OpenPage {
         if (fetch.isPending(node.nanoTime())) {
             return false;
         }
-        Diagnosis diagnosis = Diagnoser.diagnose(
-                node.members(), node.catalog(), pod.history.observations(), null, false, null, fetch.now());
+        List<Problem> ofDiscovery =
+                Diagnoser.diagnose(node.members(), node.catalog(), pod.history.observations(), null, false, null);
+        Diagnosis diagnosis = new CallDiagnoser(node.catalog(), pod.history.terminatedInstances())
+                .diagnose(ofDiscovery, fetch.now(), node.self().address());
         problems = throughBytes(new ReadOnlyRequest.Diagnose(), Optional.of(diagnosis))
                 .orElseThrow()
                 .problems();
@@ -71,11 +74,7 @@ final class OpenPage {
             if (canAsk(asked)) {
                 answered.add(asked);
                 byte[] report = asked.calls.answer(survey.phase(), node.nanoTime());
-                survey.add(
-                        member,
-                        new ReadOnlyRequest.Calls(survey.phase())
-                                .decodeResponse(report)
-                                .orElseThrow());
+                survey.addResponse(member, report);
             } else {
                 survey.add(member, CallGraph.Gap.SILENT);
                 time = SharedResult.QUERY_TIMEOUT;

@@ -1,9 +1,8 @@
 package io.gossipdiscovery.system;
 
-import io.gossipdiscovery.internal.calls.diagnosis.CallSurvey;
-import io.gossipdiscovery.internal.calls.metrics.CallGraph.Edge;
-import io.gossipdiscovery.internal.calls.metrics.CallReport;
-import io.gossipdiscovery.internal.node.ReadOnlyRequest;
+import io.gossipdiscovery.calls.internal.diagnosis.CallSurvey;
+import io.gossipdiscovery.calls.internal.metrics.CallReport;
+import io.gossipdiscovery.internal.report.calls.CallGraph.Edge;
 import io.gossipdiscovery.model.Member;
 import java.time.Duration;
 import java.util.Deque;
@@ -25,7 +24,7 @@ final class ReportedCalls {
             survey.add(member, CallReport.EMPTY);
             callers.forEach(caller -> {
                 if (caller.process.self().equals(member.id())) {
-                    survey.add(member, caller.report(new ReadOnlyRequest.Calls(survey.phase())));
+                    survey.add(member, caller.report(survey.phase()));
                     asked.put(caller.process.host, caller);
                 }
             });

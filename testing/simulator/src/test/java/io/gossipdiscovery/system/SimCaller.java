@@ -1,18 +1,16 @@
 package io.gossipdiscovery.system;
 
+import io.gossipdiscovery.calls.internal.LocalCalls;
+import io.gossipdiscovery.calls.internal.NamedBalancer;
+import io.gossipdiscovery.calls.internal.balancer.Balancer;
+import io.gossipdiscovery.calls.internal.balancer.Call;
+import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.metrics.CallReport;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.calls.NamedBalancer;
-import io.gossipdiscovery.internal.calls.balancer.Balancer;
-import io.gossipdiscovery.internal.calls.balancer.Call;
-import io.gossipdiscovery.internal.calls.balancer.ConnectionFailure;
-import io.gossipdiscovery.internal.calls.balancer.Outcome;
-import io.gossipdiscovery.internal.calls.diagnosis.OwnCalls;
-import io.gossipdiscovery.internal.calls.metrics.CallReport;
-import io.gossipdiscovery.internal.calls.metrics.LocalCalls;
 import io.gossipdiscovery.internal.catalog.Target;
-import io.gossipdiscovery.internal.node.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.calls.ConnectionFailure;
 import io.gossipdiscovery.internal.report.problems.ProblemTracker;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import java.time.Duration;
@@ -42,7 +40,7 @@ final class SimCaller {
     SimCaller(NodeProcess process, List<String> services) {
         this.process = process;
         world = process.world;
-        tracker = new ProblemTracker(process.callers(), OwnCalls::problemsOf);
+        tracker = new ProblemTracker(process.callers());
         for (String service : services) {
             Balancer<CatalogEntry> balancer = new Balancer<>(
                     it -> Target.of(it.instance()),
@@ -55,11 +53,10 @@ final class SimCaller {
     }
 
     /** Returns the report of this caller, after it has passed through its bytes. */
-    CallReport report(ReadOnlyRequest.Calls request) {
+    CallReport report(int phase) {
         LocalCalls calls = new LocalCalls(process.callers());
         calls.setApplication(process.host);
-        return request.decodeResponse(calls.answer(request.phase(), process.nanoTime()))
-                .orElseThrow();
+        return CallReport.decode(calls.answer(phase, process.nanoTime())).orElseThrow();
     }
 
     Set<String> services() {

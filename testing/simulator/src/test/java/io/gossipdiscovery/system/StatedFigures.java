@@ -1,9 +1,9 @@
 package io.gossipdiscovery.system;
 
+import io.gossipdiscovery.calls.internal.balancer.CallSeries;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.calls.balancer.CallSeries;
-import io.gossipdiscovery.internal.calls.metrics.CallGraph;
-import io.gossipdiscovery.internal.calls.metrics.CallGraph.ServiceMetrics;
+import io.gossipdiscovery.internal.report.calls.CallGraph;
+import io.gossipdiscovery.internal.report.calls.CallGraph.ServiceMetrics;
 import io.gossipdiscovery.system.Pod.Attempt;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -44,12 +44,12 @@ final class Applications implements AutoCloseable {
 
     Applications() {
         for (int i = 0; i < PROVIDERS; i++) {
-            providers.add(start("provider", i == 0 ? seedPort : "0", PROVIDER));
+            providers.add(start("provider", "gossip", i == 0 ? seedPort : "0", PROVIDER));
         }
-        callers = start("callers", "0", CALLERS);
+        callers = start("callers", "calls", "0", CALLERS);
     }
 
-    private AppProcess start(String name, String gossipPort, List<String> more) {
+    private AppProcess start(String name, String jar, String gossipPort, List<String> more) {
         List<String> properties = new ArrayList<>(more);
         properties.add("gossip.discovery.cluster=" + cluster);
         properties.add("gossip.discovery.bind.port=" + gossipPort);
@@ -64,7 +64,7 @@ final class Applications implements AutoCloseable {
                         "-XX:TieredStopAtLevel=1",
                         "-Dhttp.maxConnections=200",
                         "-jar",
-                        AppProcess.jar("gossip").toString()),
+                        AppProcess.jar(jar).toString()),
                 properties);
     }
 

@@ -5,9 +5,11 @@ import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.SharedResult;
+import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -44,6 +46,9 @@ public final class ClusterClient {
     /** How long the client waits for a diagnosis. A node gives up on its members much sooner. */
     private static final Duration DIAGNOSIS_TIMEOUT = SharedResult.TIME_LIMIT.multipliedBy(3);
 
+    /** The number of members that are tried for a diagnosis. If none answers, the node of the view is asked. */
+    private static final int MAX_ATTEMPTS = 3;
+
     private final NodeConfig config;
     private final NodeClient reader;
     private final SeedSource seeds;
@@ -54,7 +59,7 @@ public final class ClusterClient {
      */
     private final Set<Address> known = new LinkedHashSet<>();
 
-    /** The nodes that {@link #askWitness} does not wait for a second time. */
+    /** The nodes that {@link #askFirst} does not wait for a second time. */
     private final Set<Address> silent = new HashSet<>();
 
     /**
@@ -152,17 +157,29 @@ public final class ClusterClient {
      * node of the view instead.
      */
     public <A> A askWitness(ClusterView view, ReadOnlyRequest<A> request) throws NoAnswerException {
+        return askFirst(oldest(view, view.members(), 1), view, request);
+    }
+
+    /** Returns the addresses of those members that have run longest, or none if the view is from a forwarded port. */
+    private static List<Address> oldest(ClusterView view, List<Member> among, int count) {
         boolean isForwarded = !view.members().get(0).id().address().equals(view.node());
-        Optional<Address> oldest = view.members().stream()
+        return among.stream()
                 .filter(it -> !isForwarded && it.status() == MemberStatus.ALIVE)
-                .min(Comparator.comparingLong(it -> it.id().generation()))
+                .sorted(Comparator.comparingLong(it -> it.id().generation()))
+                .limit(count)
                 .map(it -> it.id().address())
-                .filter(it -> !silent.contains(it));
-        if (oldest.isPresent()) {
+                .toList();
+    }
+
+    /** Returns the answer of the first of the nodes that answers, or else that of the node of the view. */
+    private <A> A askFirst(List<Address> nodes, ClusterView view, ReadOnlyRequest<A> request) throws NoAnswerException {
+        for (Address node : nodes) {
             try {
-                return reader.request(oldest.get(), request);
+                if (!silent.contains(node)) {
+                    return reader.request(node, request);
+                }
             } catch (IOException e) {
-                silent.add(oldest.get());
+                silent.add(node);
             }
         }
         try {
@@ -172,12 +189,16 @@ public final class ClusterClient {
         }
     }
 
-    /** Asks one node, and waits while that node asks the others. */
-    public <A> A survey(ClusterView view, ReadOnlyRequest<Optional<A>> request)
-            throws NoAnswerException, InterruptedException {
+    /**
+     * Asks the oldest of some members for its diagnosis, and waits while that member asks the others. If it does not
+     * answer, the next oldest ones or the node of the view are asked.
+     */
+    public Diagnosis diagnose(ClusterView view, List<Member> among) throws NoAnswerException, InterruptedException {
+        // Each unreachable member costs a timeout. So if the node of the view will do, try only one member before it.
+        List<Address> nodes = oldest(view, among, among.contains(view.members().get(0)) ? 1 : MAX_ATTEMPTS);
         long deadline = System.nanoTime() + DIAGNOSIS_TIMEOUT.toNanos();
         while (System.nanoTime() - deadline < 0) {
-            Optional<A> answer = askWitness(view, request);
+            Optional<Diagnosis> answer = askFirst(nodes, view, new ReadOnlyRequest.Diagnose());
             if (answer.isPresent()) {
                 return answer.get();
             }

@@ -1,17 +1,17 @@
 package io.gossipdiscovery.cli.internal;
 
+import io.gossipdiscovery.calls.internal.diagnosis.CallSurvey;
 import io.gossipdiscovery.cli.internal.ClusterClient.NoAnswerException;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.calls.diagnosis.CallSurvey;
-import io.gossipdiscovery.internal.calls.diagnosis.Diagnosis;
-import io.gossipdiscovery.internal.calls.metrics.CallGraph;
-import io.gossipdiscovery.internal.calls.metrics.CallGraph.Edge;
-import io.gossipdiscovery.internal.calls.metrics.CallGraph.Gap;
-import io.gossipdiscovery.internal.calls.metrics.CallGraph.Missing;
-import io.gossipdiscovery.internal.calls.metrics.CallGraph.UncountedEdge;
-import io.gossipdiscovery.internal.calls.metrics.CallReport;
+import io.gossipdiscovery.internal.node.CallsModule;
 import io.gossipdiscovery.internal.node.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.Sentences;
+import io.gossipdiscovery.internal.report.calls.CallGraph;
+import io.gossipdiscovery.internal.report.calls.CallGraph.Edge;
+import io.gossipdiscovery.internal.report.calls.CallGraph.Gap;
+import io.gossipdiscovery.internal.report.calls.CallGraph.Missing;
+import io.gossipdiscovery.internal.report.calls.CallGraph.UncountedEdge;
+import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
@@ -22,38 +22,79 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The diagnosis of a node, and the lines that the commands print about it.
  *
  * @param diagnosis what is wrong
- * @param callGraph null if the node could not ask the members
+ * @param callGraph null if the node lacks the module for calls, or could not ask the members
  */
 public record ClusterDiagnosis(
         List<Problem> diagnosis, @Nullable CallGraph callGraph) {
 
-    /** Asks one node, which asks a sample of the others. */
+    /** Asks one node. If any member has the module for calls, it is one of those, and asks a sample of the others. */
     public static ClusterDiagnosis of(ClusterClient cluster, ClusterView view)
             throws NoAnswerException, InterruptedException {
-        return of(cluster.survey(view, new ReadOnlyRequest.Diagnose()));
+        List<Member> withCalls = view.withCalls();
+        if (withCalls.isEmpty()) {
+            return of(cluster.diagnose(view, view.members()));
+        }
+        ClusterDiagnosis found = of(cluster.diagnose(view, withCalls));
+        if (found.callGraph() == null
+                && found.diagnosis().stream().noneMatch(it -> it.kind() == ProblemKind.CALLS_UNKNOWN)) {
+            Member other = withCalls.get(0);
+            return found.withUnknownCalls(
+                    view,
+                    "The node that answered lacks %s. Ask %s at %s, which has it."
+                            .formatted(
+                                    CallsModule.LABEL, other.name(), other.id().address()));
+        }
+        return withCalls.size() < view.live().size()
+                ? found.withOutagesOf(cluster.diagnose(view, view.members()))
+                : found;
+    }
+
+    /** Adds the problem that the calls are unknown, so that no command takes them for successful. */
+    public ClusterDiagnosis withUnknownCalls(ClusterView view, String advice) {
+        Problem unknown = new Problem(
+                ProblemKind.CALLS_UNKNOWN,
+                view.node().toString(),
+                false,
+                "The calls of the cluster are unknown.",
+                advice);
+        return new ClusterDiagnosis(
+                Stream.concat(diagnosis.stream(), Stream.of(unknown)).toList(), callGraph);
+    }
+
+    /** Adds the services that the oldest member has seen stop, before any member with the module had started. */
+    private ClusterDiagnosis withOutagesOf(Diagnosis oldest) {
+        List<Problem> all = new ArrayList<>(diagnosis);
+        for (Problem outage : oldest.problems()) {
+            Predicate<Problem> isSame = it -> it.subject().equalsIgnoreCase(outage.subject());
+            if (outage.kind() == ProblemKind.NO_INSTANCE
+                    && all.stream().filter(isSame).noneMatch(it -> it.kind() == ProblemKind.NO_INSTANCE)) {
+                all.removeIf(isSame.and(it -> it.kind() == ProblemKind.MISSING_SERVICE && !it.affectsCalls()));
+                all.add(outage.affectsCalls() ? 0 : all.size(), outage);
+            }
+        }
+        return new ClusterDiagnosis(all, callGraph);
     }
 
     private static ClusterDiagnosis of(Diagnosis it) {
         return new ClusterDiagnosis(it.problems(), it.callGraph());
     }
 
-    /** Asks each node for its calls. The result has only the problems that the calls show. */
+    /** Asks each member with the module for its calls. The result has only the problems that the calls show. */
     public static ClusterDiagnosis ofAllCalls(ClusterClient cluster, ClusterView view) throws InterruptedException {
         Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        CallSurvey survey = new CallSurvey(view.members(), view.catalog(), any -> true, now);
-        Map<Address, CallReport> reports = cluster.ask(
+        CallSurvey survey = new CallSurvey(
+                view.members().stream().filter(CallsModule::isIn).toList(), view.catalog(), any -> true, now);
+        Map<Address, byte[]> reports = cluster.ask(
                 survey.toAsk().stream().map(it -> it.id().address()).toList(),
                 (reader, node) -> reader.request(node, new ReadOnlyRequest.Calls(survey.phase())));
-        for (Member member : survey.toAsk()) {
-            Optional.ofNullable(reports.get(member.id().address()))
-                    .ifPresentOrElse(it -> survey.add(member, it), () -> survey.add(member, Gap.SILENT));
-        }
+        survey.toAsk().forEach(it -> survey.addResponse(it, reports.get(it.id().address())));
         return of(survey.evaluate());
     }
 
@@ -88,6 +129,15 @@ public record ClusterDiagnosis(
                         all.uncounted().stream()
                                 .filter(it -> isIt.test(it.service()) || isIt.test(it.caller()))
                                 .toList()));
+    }
+
+    /** Returns the line that says who calls a service that has never had an instance, if anybody does. */
+    public Optional<String> missing(String service) {
+        return diagnosis.stream()
+                .filter(it ->
+                        it.kind() == ProblemKind.MISSING_SERVICE && it.subject().equalsIgnoreCase(service))
+                .map(Problem::text)
+                .findFirst();
     }
 
     /** Returns a line for each problem. */
@@ -140,7 +190,6 @@ public record ClusterDiagnosis(
             if (!names.isEmpty()) {
                 String reason = switch (gap) {
                     case SILENT, INVALID -> "no valid answer";
-                    case TOO_OLD -> "an earlier release";
                     case TRUNCATED -> "too many services";
                 };
                 lines.add("Calls may be missing from %s of %s nodes (%s), such as %s."

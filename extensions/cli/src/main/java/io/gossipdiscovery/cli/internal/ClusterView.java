@@ -4,6 +4,7 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.node.CallsModule;
 import io.gossipdiscovery.internal.report.problems.CatalogProblems;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -47,6 +48,22 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
                 .filter(member -> member.status().isLive())
                 .map(member -> member.id().address())
                 .toList();
+    }
+
+    /** Returns the members that are alive or suspect, and that have the module for calls. */
+    public List<Member> withCalls() {
+        return members.stream()
+                .filter(it -> it.status().isLive() && CallsModule.isIn(it))
+                .toList();
+    }
+
+    /** Returns whether the requests of a service may pass only members that lack the module for calls. */
+    public boolean isPartlyCounted(String service) {
+        boolean isAbsent = catalog.all(service).isEmpty();
+        return members.stream()
+                .filter(it -> it.status().isLive() && !CallsModule.isIn(it))
+                .anyMatch(it -> isAbsent
+                        || it.instances().stream().map(Instance::service).anyMatch(service::equalsIgnoreCase));
     }
 
     /**

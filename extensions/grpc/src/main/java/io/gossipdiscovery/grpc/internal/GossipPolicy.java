@@ -1,10 +1,12 @@
 package io.gossipdiscovery.grpc.internal;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.calls.NamedBalancer;
-import io.gossipdiscovery.internal.calls.balancer.Balancer;
+import io.gossipdiscovery.calls.internal.NamedBalancer;
+import io.gossipdiscovery.calls.internal.NodeCalls;
+import io.gossipdiscovery.calls.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.routing.Candidate;
 import io.grpc.ConnectivityState;
@@ -15,6 +17,7 @@ import io.grpc.Status;
 import io.grpc.util.ForwardingLoadBalancerHelper;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -49,7 +52,7 @@ final class GossipPolicy extends LoadBalancer {
     private boolean isUpdating;
 
     /** The node whose diagnostics currently monitor this channel for failing calls, or null. */
-    private @Nullable GossipDiscovery watchedBy;
+    private @Nullable RunningNode watchedBy;
 
     private List<Subscription> watches = List.of();
 
@@ -85,6 +88,9 @@ final class GossipPolicy extends LoadBalancer {
                 .build()));
         isUpdating = false;
         update();
+        if (watchedBy != null && !candidates.isEmpty()) {
+            watchedBy.diagnostics().missingServices().add(service(), Found.BY_GOSSIP, Instant.now());
+        }
         return Status.OK;
     }
 
@@ -96,25 +102,35 @@ final class GossipPolicy extends LoadBalancer {
         InstanceSource source = helper.getNameResolverArgs().getArg(InstanceSource.KEY);
         GossipDiscovery node = source == null ? null : source.node().orElse(null);
         if (node instanceof RunningNode running && node != watchedBy) {
-            String target = helper.getChannelTarget();
-            String service = target.substring(target.lastIndexOf('/') + 1);
-            watchedBy = node;
+            String service = service();
+            watchedBy = running;
             watches.forEach(Subscription::close);
             watches = List.of(
-                    running.diagnostics().add(new NamedBalancer(service, unaryCalls)),
-                    running.diagnostics().add(new NamedBalancer(service, streams)));
+                    NodeCalls.of(running).add(new NamedBalancer(service, unaryCalls)),
+                    NodeCalls.of(running).add(new NamedBalancer(service, streams)));
         }
+    }
+
+    private String service() {
+        String target = helper.getChannelTarget();
+        return target.substring(target.lastIndexOf('/') + 1);
     }
 
     /**
      * Makes new calls fail with the given picker's error, and records each as a call that found no
      * instance.
+     *
+     * @param isUnresolved whether the name has no instance, as opposed to instances that accept no connection
      */
-    private void failCalls(SubchannelPicker failing) {
+    private void failCalls(SubchannelPicker failing, boolean isUnresolved) {
+        RunningNode node = isUnresolved ? watchedBy : null;
         helper.updateBalancingState(ConnectivityState.TRANSIENT_FAILURE, new SubchannelPicker() {
             @Override
             public PickResult pickSubchannel(PickSubchannelArgs args) {
                 unaryCalls.foundNoInstance(nanoClock.getAsLong());
+                if (node != null) {
+                    node.diagnostics().missingServices().add(service(), Found.NOWHERE, Instant.now());
+                }
                 return failing.pickSubchannel(args);
             }
         });
@@ -134,7 +150,7 @@ final class GossipPolicy extends LoadBalancer {
                 .min(Comparator.comparing(Candidate::priority))
                 .orElse(null);
         if (best == null && !candidates.isEmpty()) {
-            failCalls(candidates.get(0).instance().picker);
+            failCalls(candidates.get(0).instance().picker, false);
         } else if (best != null && ready.stream().anyMatch(it -> it.priority() == best.priority())) {
             helper.updateBalancingState(
                     ConnectivityState.READY,
@@ -152,7 +168,7 @@ final class GossipPolicy extends LoadBalancer {
     public void handleNameResolutionError(Status error) {
         if (servers.values().stream().noneMatch(it -> it.state == ConnectivityState.READY)) {
             reportToNode();
-            failCalls(new FixedResultPicker(PickResult.withError(error)));
+            failCalls(new FixedResultPicker(PickResult.withError(error)), true);
         }
     }
 

@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.calls.GossipCallsAutoConfiguration;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -38,6 +39,8 @@ class OldRegistryOutageTest {
                         "--spring.application.name=shop",
                         "--gossip.discovery.enabled=true",
                         "--gossip.discovery.registration.enabled=false",
+                        "--spring.autoconfigure.exclude="
+                                + (hasLoadBalancer ? "" : GossipCallsAutoConfiguration.class.getName()),
                         "--gossip.discovery.load-balancer.enabled=" + hasLoadBalancer,
                         "--eureka.client.enabled=false",
                         "--spring.cloud.discovery.reactive.enabled=false",

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 
 /**
  * Computes a node's own list of problems, which its log, its health indicator and its metrics show,
@@ -37,7 +36,6 @@ public final class ProblemTracker {
     private static final long JUDGING_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final List<? extends Caller> callers;
-    private final BiFunction<Caller, Long, List<Problem>> judge;
     private final Map<Key, Tracked> tracked = new HashMap<>();
     private List<Problem> ofCalls = List.of();
     private long updatedNanos;
@@ -69,11 +67,9 @@ public final class ProblemTracker {
      * Creates a tracker that knows no problem yet.
      *
      * @param callers a live view of the node's callers
-     * @param judge returns the problems that the calls of one caller show at the given time
      */
-    public ProblemTracker(List<? extends Caller> callers, BiFunction<Caller, Long, List<Problem>> judge) {
+    public ProblemTracker(List<? extends Caller> callers) {
         this.callers = callers;
-        this.judge = judge;
     }
 
     /**
@@ -94,7 +90,7 @@ public final class ProblemTracker {
         }
         if (nowNanos / JUDGING_NANOS != updatedNanos / JUDGING_NANOS) {
             ofCalls = callers.stream()
-                    .flatMap(it -> judge.apply(it, nowNanos).stream())
+                    .flatMap(it -> it.problems(nowNanos).stream())
                     .toList();
         }
         long elapsedNanos = nowNanos - updatedNanos;

@@ -219,7 +219,7 @@ public final class Codec {
     }
 
     /** Like {@link #payload}, but for an application's bytes that are never null. */
-    byte[] content(byte[] value) {
+    public byte[] content(byte[] value) {
         return Objects.requireNonNullElse(payload(value, Limits.PAYLOAD_BYTES), value);
     }
 

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The problems of a node in its metadata. */
@@ -28,13 +30,24 @@ class ProblemRecordTest {
     void theLongestProblemsOfAllKindsFitAndAreReadAgain() {
         List<NodeProblem> all = Arrays.stream(ProblemKind.values())
                 .filter(ProblemKind::isAnnounced)
-                .map(kind -> new NodeProblem(kind, "\u20ac\n".repeat(500)))
+                .flatMap(kind -> kind == ProblemKind.MISSING_SERVICE
+                        ? Stream.of(".", "..", "?").map(it -> new NodeProblem(kind, it + "?".repeat(100 - it.length())))
+                        : Stream.of(new NodeProblem(kind, "\u20ac\n".repeat(500))))
                 .toList();
 
         assertThat(encode(all).length - encode(List.of()).length).isLessThanOrEqualTo(Limits.PROBLEM_BYTES);
         assertThat(decode(encode(all)))
                 .isEqualTo(all)
                 .allMatch(it -> it.detail().matches("[?.]+"));
+    }
+
+    @Test
+    void aReceiverKeepsOnlyAFewProblemsOfAMember() {
+        List<NodeProblem> all = IntStream.range(0, 20)
+                .mapToObj(it -> new NodeProblem(ProblemKind.MISSING_SERVICE, "name-" + it))
+                .toList();
+
+        assertThat(decode(encode(all))).hasSize(Limits.PROBLEMS);
     }
 
     @Test

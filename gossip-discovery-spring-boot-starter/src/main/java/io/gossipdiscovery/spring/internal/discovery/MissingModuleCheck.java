@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.internal.discovery;
 
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
+import io.gossipdiscovery.spring.internal.properties.LoadBalancerSwitch;
 import io.gossipdiscovery.spring.internal.properties.MissingModuleException;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /**
- * Detects libraries that require one of our optional modules, and reports if that module is
+ * Detects libraries and properties that require one of our optional modules, and reports if that module is
  * missing. It runs before the application registers anywhere, even with lazy initialization.
  */
 public final class MissingModuleCheck implements SmartInitializingSingleton {
@@ -28,6 +29,9 @@ public final class MissingModuleCheck implements SmartInitializingSingleton {
     public static final String ADMIN_LISTENER =
             "de.codecentric.boot.admin.server.cloud.discovery.InstanceDiscoveryListener";
     private static final String ADMIN_MODULE = "io.gossipdiscovery.spring.admin.GossipAdminAutoConfiguration";
+
+    /** The bean that the module for calls always defines. */
+    public static final String CALLS_BEAN = "gossip.calls";
 
     private static final Logger log = LoggerFactory.getLogger(MissingModuleCheck.class);
 
@@ -46,6 +50,12 @@ public final class MissingModuleCheck implements SmartInitializingSingleton {
 
     @Override
     public void afterSingletonsInstantiated() {
+        if (LoadBalancerSwitch.isOn(context.getEnvironment()) && !context.containsBean(CALLS_BEAN)) {
+            throw new MissingModuleException(
+                    LoadBalancerSwitch.PROPERTY + " is true, but that load balancer is in an optional module",
+                    "gossip-discovery-calls",
+                    "To use the load balancer of Spring Cloud instead, remove the properties gossip.discovery.load-balancer.*.");
+        }
         if (!hasBean(RegistryMerger.class.getName())) {
             for (Object bean : context.getBeansOfType(DiscoveryClient.class).values()) {
                 if (withoutProxy(bean) instanceof CompositeDiscoveryClient composite) {

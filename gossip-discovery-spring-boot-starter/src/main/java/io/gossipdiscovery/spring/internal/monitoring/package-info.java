@@ -1,7 +1,4 @@
-/**
- * Supplies monitoring tools with unhealthy and crashed instances, and records calls that found no
- * instance.
- */
+/** Supplies monitoring tools with unhealthy and crashed instances. */
 @NullMarked
 package io.gossipdiscovery.spring.internal.monitoring;
 

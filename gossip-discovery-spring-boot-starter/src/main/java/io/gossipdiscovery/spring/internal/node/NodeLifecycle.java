@@ -10,11 +10,13 @@ import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +43,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     private final Duration grace;
     private final Duration joinTimeout;
     private final Function<NodeConfig, RunningNode> starter;
+    private final List<Consumer<RunningNode>> startListeners = new ArrayList<>();
     private volatile @Nullable RunningNode latest;
     private volatile boolean running;
     private volatile @Nullable InitialViewWaiter viewWaiter;
@@ -139,6 +142,12 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
         }
     }
 
+    /** Calls the listener with the running node, if there is one, and with each node that starts later. */
+    public synchronized void onStart(Consumer<RunningNode> listener) {
+        startListeners.add(listener);
+        runningNode().ifPresent(listener);
+    }
+
     /** Binds the port and returns. The node joins the cluster in the background. */
     @Override
     public synchronized void start() {
@@ -148,6 +157,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
             running = true;
             List<String> defaultSeeds = DefaultSeeds.of(node.self().address());
             viewWaiter = new InitialViewWaiter(node, joinTimeout, defaultSeeds);
+            startListeners.forEach(it -> it.accept(node));
         }
     }
 

@@ -220,11 +220,11 @@ public record GossipDiscoveryProperties(
             @DefaultValue("3s") Duration grace) {}
 
     /**
-     * The starter's optional load balancer.
+     * The load balancer of the optional module gossip-discovery-calls.
      *
-     * @param enabled Whether the starter's load balancer replaces Spring's round robin. It adds outlier detection,
-     *     ejection, the fallback, and the counts of calls. The other load-balancer properties
-     *     need it.
+     * @param enabled Whether the load balancer of gossip-discovery-calls replaces Spring's round robin. It needs that
+     *     dependency, and adds outlier detection, ejection, the fallback, and the counts of calls. The other
+     *     load-balancer properties need it.
      * @param ejectionTime Longest time for which the load balancer ignores an instance to which it
      *     cannot connect. The instance returns earlier as soon as a check connects. 0 turns this
      *     off.

@@ -5,7 +5,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
-/** The property that switches the starter's load balancer on. */
+/** The property that switches the load balancer of the module for calls on. */
 public final class LoadBalancerSwitch {
 
     private static final String PREFIX = GossipDiscoveryProperties.PREFIX + ".load-balancer.";
@@ -24,8 +24,8 @@ public final class LoadBalancerSwitch {
             if (!isOn(environment) && StringUtils.hasText(environment.getProperty(PREFIX + name))) {
                 throw new InvalidGossipPropertyException(
                         PREFIX + name,
-                        "is set, but it needs the starter's load balancer, which is off",
-                        "Set " + PROPERTY + "=true, or remove " + PREFIX + name + ".");
+                        "is set, but it needs the load balancer of gossip-discovery-calls, which is off",
+                        "Add that dependency and set " + PROPERTY + "=true, or remove " + PREFIX + name + ".");
             }
         }
     }

@@ -19,9 +19,15 @@ public final class MissingModuleException extends RuntimeException {
      * @param alternative a sentence that says how to do without the module
      */
     public MissingModuleException(String problem, String artifact, String alternative) {
+        this(
+                problem,
+                "Add the dependency io.gossipdiscovery:%s, and do not exclude its auto-configuration. %s"
+                        .formatted(artifact, alternative));
+    }
+
+    MissingModuleException(String problem, String fix) {
         this.problem = problem + ".";
-        this.fix = "Add the dependency io.gossipdiscovery:%s, and do not exclude its auto-configuration. %s"
-                .formatted(artifact, alternative);
+        this.fix = fix;
     }
 
     @Override

@@ -8,15 +8,12 @@ import com.jayway.jsonpath.JsonPath;
 import com.jayway.jsonpath.PathNotFoundException;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.spring.Applications;
-import io.gossipdiscovery.spring.internal.loadbalancer.CallReporter;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import javax.net.ssl.SSLException;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -24,22 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringBootVersion;
-import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.client.loadbalancer.CompletionContext;
-import org.springframework.cloud.client.loadbalancer.CompletionContext.Status;
-import org.springframework.cloud.client.loadbalancer.DefaultRequest;
-import org.springframework.cloud.client.loadbalancer.DefaultResponse;
-import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
-import org.springframework.cloud.client.loadbalancer.RequestData;
-import org.springframework.cloud.client.loadbalancer.RequestDataContext;
-import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
-import org.springframework.mock.http.client.MockClientHttpRequest;
 import org.springframework.web.client.RestClient;
 
 /**
@@ -49,7 +34,7 @@ import org.springframework.web.client.RestClient;
 class ActuatorTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private static final Applications APPLICATIONS = new Applications(Applications.LOAD_BALANCER);
+    private static final Applications APPLICATIONS = new Applications();
 
     private static ConfigurableApplicationContext shop;
     private static ConfigurableApplicationContext stock;
@@ -170,44 +155,6 @@ class ActuatorTest {
                 .containsEntry("callable", false);
         assertThat(JsonPath.<List<Object>>read(report, "$.events[?(@.kind == 'DIED')].member"))
                 .contains("cart-7");
-    }
-
-    @Test
-    void theEndpointExplainsWhyAnInstanceIsEjected() {
-        ServiceInstance called =
-                shop.getBean(DiscoveryClient.class).getInstances("stock").get(0);
-        call(called, new SSLException("stock has no TLS"));
-
-        await().atMost(LIMIT).until(() -> get(shop, "gossip").contains("\"kind\":\"EJECTED\""));
-        String json = get(shop, "gossip");
-        assertThat(JsonPath.<Map<String, Object>>read(json, "$.services.stock[0]"))
-                .containsEntry("state", "EJECTED")
-                .containsEntry("callable", true) // because there is no other one
-                .extractingByKey("ejection", MAP)
-                .containsOnlyKeys("since", "failures", "reason")
-                // The call and its first check. Further checks follow every second.
-                .hasEntrySatisfying("failures", it -> assertThat((int) it).isGreaterThanOrEqualTo(2))
-                .containsEntry("reason", "TLS");
-        assertThat(JsonPath.<List<String>>read(json, "$.events[?(@.kind == 'EJECTED')].reason"))
-                .containsExactly("TLS");
-        assertThat(JsonPath.<Map<String, Object>>read(get(shop, "gossip/members/" + called.getInstanceId()), "$.calls"))
-                .containsOnlyKeys("failed", "last", "reason")
-                .hasEntrySatisfying("failed", it -> assertThat((int) it).isGreaterThanOrEqualTo(2));
-
-        call(called, null);
-        assertThat(JsonPath.<String>read(get(shop, "gossip"), "$.services.stock[0].state"))
-                .isEqualTo("UP");
-    }
-
-    /** Tells the load balancer's listener about a call with TLS, as a client would. */
-    private void call(ServiceInstance called, @Nullable Throwable exception) {
-        shop.getBean(LoadBalancerClient.class).choose("stock");
-        CallReporter reporter = shop.getBean(LoadBalancerClientFactory.class).getInstance("stock", CallReporter.class);
-        var data = new RequestData(new MockClientHttpRequest(HttpMethod.GET, "https://stock/"));
-        var request = new DefaultRequest<Object>(new RequestDataContext(data));
-        reporter.onStartRequest(request, new DefaultResponse(called));
-        reporter.onComplete(new CompletionContext<>(
-                exception == null ? Status.SUCCESS : Status.FAILED, exception, request, new DefaultResponse(called)));
     }
 
     @Test

@@ -4,22 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.JsonPath;
-import io.gossipdiscovery.internal.calls.NamedBalancer;
-import io.gossipdiscovery.internal.calls.balancer.Balancer;
-import io.gossipdiscovery.internal.calls.balancer.Outcome;
-import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.spring.Applications;
-import io.gossipdiscovery.spring.internal.loadbalancer.ServiceBalancers;
-import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.time.Duration;
-import java.util.EnumSet;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.client.RestClient;
@@ -30,7 +20,7 @@ class MetersTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String EXPOSED = "management.endpoints.web.exposure.include=metrics,prometheus";
 
-    private final Applications applications = new Applications(Applications.LOAD_BALANCER);
+    private final Applications applications = new Applications();
 
     @AfterEach
     void close() {
@@ -67,11 +57,9 @@ class MetersTest {
         assertThat(get(context, "prometheus")).doesNotContain("gossip_");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void callersShowThatAServiceHasNoInstance(boolean hasLoadBalancer) {
-        ConfigurableApplicationContext shop =
-                applications.start("shop", EXPOSED, "gossip.discovery.load-balancer.enabled=" + hasLoadBalancer);
+    @Test
+    void callersShowThatAServiceHasNoInstance() {
+        ConfigurableApplicationContext shop = applications.start("shop", EXPOSED);
         ConfigurableApplicationContext stock = applications.start("stock");
         LoadBalancerClient loadBalancer = shop.getBean(LoadBalancerClient.class);
         await().atMost(LIMIT).until(() -> loadBalancer.choose("stock") != null);
@@ -90,67 +78,23 @@ class MetersTest {
         IntStream.rangeClosed(0, GossipMeters.MAX_UNKNOWN_NAMES).forEach(it -> loadBalancer.choose("scan-" + it));
         loadBalancer.choose("shop");
 
-        assertThat(get(shop, "prometheus").lines().filter(it -> it.startsWith("gossip_retries_total{")))
+        assertThat(get(shop, "prometheus").lines().filter(it -> it.startsWith("gossip_callable_instances{")))
                 .hasSize(GossipMeters.MAX_UNKNOWN_NAMES + 1)
                 .anyMatch(it -> it.contains("gossip_service=\"shop\""));
-        assertThat(get(shop, "prometheus").lines().filter(it -> it.startsWith("gossip_calls_total{")))
-                .hasSize(4 * (GossipMeters.MAX_UNKNOWN_NAMES + 2))
-                .allMatch(it -> it.endsWith(" 0.0"))
-                .anyMatch(it -> it.contains("other services"));
     }
 
     @Test
-    void allSpellingsOfAServiceShareItsSeries() {
+    void aNameThatHasNeverHadAnInstanceIsNoOutageButOneThatWasLostBetweenTwoScrapesIs() {
         ConfigurableApplicationContext shop = applications.start("shop", EXPOSED);
+        LoadBalancerClient loadBalancer = shop.getBean(LoadBalancerClient.class);
+        loadBalancer.choose("stock");
+        assertThat(read(shop, "gossip_callable_instances", "stock")).isNaN();
 
-        for (String spelling : List.of("SHOP", "shop", "sHoP")) {
-            shop.getBean(LoadBalancerClient.class).choose(spelling);
-            shop.getBean(ServiceBalancers.class)
-                    .balancer(spelling)
-                    .orElseThrow()
-                    .retries
-                    .increment();
-        }
+        ConfigurableApplicationContext stock = applications.start("stock");
+        await().atMost(LIMIT).until(() -> loadBalancer.choose("stock") != null);
+        stock.close();
 
-        assertThat(get(shop, "prometheus").lines().filter(it -> it.contains("gossip_service=")))
-                .allMatch(it -> it.contains("gossip_service=\"shop\""));
-        assertThat(read(shop, "gossip_retries_total", "shop")).isEqualTo(3);
-    }
-
-    /** A gRPC channel adds balancers to the node in this way, and removes them when it is idle. */
-    @Test
-    void theCountOfCallsOutlivesBalancersAndNodes() {
-        ConfigurableApplicationContext shop = applications.start("shop", EXPOSED);
-
-        for (int round = 1; round <= 2; round++) {
-            Balancer<String> balancer = newBalancer();
-            var node = shop.getBean(NodeLifecycle.class).discovery().diagnostics();
-            var added = node.add(new NamedBalancer("stock", balancer));
-            // The meters find a restarted node in the background, and take its balancers in order.
-            String marker = "marker-" + round;
-            node.add(new NamedBalancer(marker, newBalancer()));
-            await().atMost(LIMIT).until(() -> get(shop, "prometheus").contains(marker));
-            long now = System.nanoTime();
-            for (Outcome outcome : EnumSet.complementOf(EnumSet.of(Outcome.CANCELLED))) {
-                balancer.start("10.0.0.1", now).end(outcome, now);
-            }
-            balancer.foundNoInstance(now);
-            added.close();
-            shop.stop();
-            shop.start();
-
-            assertThat(calls(shop, "stock", "success")).isEqualTo(round);
-            assertThat(calls(shop, "stock", "client_error")).isEqualTo(round);
-            assertThat(calls(shop, "stock", "error")).isEqualTo(3 * round);
-        }
-    }
-
-    private static Balancer<String> newBalancer() {
-        return new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
-    }
-
-    static double calls(ConfigurableApplicationContext context, String service, String outcome) {
-        return read(context, "gossip_calls_total", service + "\",outcome=\"" + outcome);
+        await().atMost(LIMIT).until(() -> read(shop, "gossip_callable_instances", "stock") == 0);
     }
 
     /** Returns the value of a metric that has a label with this value. */

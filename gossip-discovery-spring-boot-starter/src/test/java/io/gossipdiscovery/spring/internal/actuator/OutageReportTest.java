@@ -8,7 +8,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.Applications;
-import io.gossipdiscovery.spring.internal.loadbalancer.FullBacklog;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,14 +2,26 @@ package io.gossipdiscovery.spring.internal.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.client.NodeClient;
+import io.gossipdiscovery.internal.node.NodeDiagnostics;
+import io.gossipdiscovery.internal.node.ReadOnlyRequest;
+import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
+import io.gossipdiscovery.spring.internal.properties.MissingModuleException;
 import io.gossipdiscovery.spring.node.GossipNode;
+import io.micrometer.observation.ObservationHandler;
+import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -27,6 +39,8 @@ import org.springframework.web.client.RestClient;
 /** The default, in which Spring's own load balancer calls what our discovery client lists. */
 @ExtendWith(OutputCaptureExtension.class)
 class DiscoveryAloneTest {
+
+    private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private final Applications applications = new Applications();
 
@@ -82,5 +96,61 @@ class DiscoveryAloneTest {
                 .rootCause()
                 .isInstanceOf(InvalidGossipPropertyException.class)
                 .hasMessageContaining(property);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("boot3")
+    void theLoadBalancerWithoutItsModuleStopsTheStart(CapturedOutput output) {
+        assertThatThrownBy(() -> applications.start(
+                        "shop", "gossip.discovery.load-balancer.enabled=true", "spring.main.lazy-initialization=true"))
+                .isInstanceOf(MissingModuleException.class);
+
+        assertThat(output)
+                .containsSubsequence(
+                        "APPLICATION FAILED TO START",
+                        "gossip.discovery.load-balancer.enabled",
+                        "Add the dependency io.gossipdiscovery:gossip-discovery-calls");
+    }
+
+    @Test
+    void theStarterObservesNoRequestAndReportsNone() {
+        ConfigurableApplicationContext shop = applications.start("shop");
+        RunningNode node = shop.getBean(NodeLifecycle.class).discovery();
+
+        assertThat(shop.getBeansOfType(ObservationHandler.class).values())
+                .isNotEmpty()
+                .noneMatch(it -> it.getClass().getName().startsWith("io.gossipdiscovery"));
+        assertThat(node.diagnostics().diagnose().callGraph()).isNull();
+        assertThatIOException()
+                .isThrownBy(() -> new NodeClient(node.diagnostics().config())
+                        .request(node.self().address(), new ReadOnlyRequest.Calls(0)));
+    }
+
+    @Test
+    @Tag("slow")
+    void everyNodeNamesACalledServiceThatHasNeverJoinedUntilItDoes() {
+        ConfigurableApplicationContext front = applications.start("front");
+        ConfigurableApplicationContext shop = applications.start("shop");
+        List<NodeDiagnostics> nodes = Stream.of(front, shop)
+                .map(it -> it.getBean(NodeLifecycle.class).discovery().diagnostics())
+                .toList();
+
+        assertThatException().isThrownBy(() -> Applications.call(shop, "stock"));
+
+        for (NodeDiagnostics it : nodes) {
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(it.diagnose().problems())
+                            .map(Problem::summary)
+                            .containsExactly("shop calls stock, which has no instance."));
+            assertThat(it.problems()).as("what raises alerts").isEmpty();
+        }
+        applications.start("stock");
+        for (NodeDiagnostics it : nodes) {
+            await().atMost(LIMIT).until(() -> it.diagnose().problems().isEmpty());
+        }
+        await().atMost(LIMIT)
+                .until(() -> front.getBean(GossipNode.class).discovery().members().stream()
+                        .allMatch(it -> it.problems().isEmpty()));
     }
 }

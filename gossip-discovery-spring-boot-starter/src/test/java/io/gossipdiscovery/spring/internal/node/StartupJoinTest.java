@@ -133,15 +133,6 @@ class StartupJoinTest {
     }
 
     @Test
-    void readyApplicationsInWhichGossipIsSwitchedOffAreNotAwaited() {
-        assertThat(run(
-                        "join.ready-seeds=127.0.0.1:1",
-                        "load-balancer.enabled=true",
-                        "load-balancer.fallback=http://{service}"))
-                .succeedsWithin(LIMIT);
-    }
-
-    @Test
     void withoutAFallbackAClosedPortStillStallsTheRollout(CapturedOutput output) {
         CompletableFuture<ConfigurableApplicationContext> run = run("join.ready-seeds=127.0.0.1:1");
 

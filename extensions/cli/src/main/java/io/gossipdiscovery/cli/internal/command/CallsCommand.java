@@ -5,11 +5,12 @@ import io.gossipdiscovery.cli.internal.ClusterDiagnosis;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.Table;
 import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
-import io.gossipdiscovery.internal.calls.metrics.CallGraph;
-import io.gossipdiscovery.internal.calls.metrics.CallGraph.Edge;
-import io.gossipdiscovery.internal.calls.metrics.CallGraph.Metrics;
-import io.gossipdiscovery.internal.calls.metrics.CallGraph.UncountedEdge;
+import io.gossipdiscovery.internal.node.CallsModule;
 import io.gossipdiscovery.internal.report.Sentences;
+import io.gossipdiscovery.internal.report.calls.CallGraph;
+import io.gossipdiscovery.internal.report.calls.CallGraph.Edge;
+import io.gossipdiscovery.internal.report.calls.CallGraph.Metrics;
+import io.gossipdiscovery.internal.report.calls.CallGraph.UncountedEdge;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
         name = "calls",
         description = {
             "Lists which application calls which service, with the calls of the last minute.",
-            "Only calls through the load balancer of this library are counted.",
+            "Only calls through the load balancer of gossip-discovery-calls are counted.",
             "The answer is no if most calls of an application to a service fail,",
             "except with --mermaid. A status such as 404 is a client error (4xx), not an error."
         })
@@ -51,8 +52,7 @@ final class CallsCommand extends ClusterCommand {
     @Override
     Answer ask(ClusterClient cluster) throws ClusterClient.NoAnswerException, InterruptedException {
         ClusterView view = cluster.view();
-        ClusterDiagnosis all =
-                asksAll ? ClusterDiagnosis.ofAllCalls(cluster, view) : ClusterDiagnosis.of(cluster, view);
+        ClusterDiagnosis all = diagnose(cluster, view);
         ClusterDiagnosis calls = service.isEmpty() ? all : all.around(service);
         CallGraph graph = calls.callGraph();
         if (graph == null) {
@@ -72,16 +72,38 @@ final class CallsCommand extends ClusterCommand {
                     .with(calls, Set.of());
         }
         if (isMermaid) {
-            return new Answer(true, calls, mermaid(calls));
+            return new Answer(true, calls, mermaid(calls, view));
         }
         List<String> text =
                 new ArrayList<>(called.isEmpty() ? List.of() : table(graph).text());
         if (called.stream().noneMatch(it -> service.isEmpty() || it.equalsIgnoreCase(service))) {
-            text.add("No caller with the starter since " + graph.since().truncatedTo(ChronoUnit.SECONDS) + ".");
+            text.add("No caller with " + CallsModule.LABEL + " since "
+                    + graph.since().truncatedTo(ChronoUnit.SECONDS) + ".");
         }
         text.addAll(served(graph.uncounted(), Objects.requireNonNull(all.callGraph())));
         text.addAll(calls.faults());
+        text.addAll(coverage(view));
         return new Answer(true, calls, text).with(calls, Set.of());
+    }
+
+    private ClusterDiagnosis diagnose(ClusterClient cluster, ClusterView view)
+            throws ClusterClient.NoAnswerException, InterruptedException {
+        if (view.withCalls().isEmpty()) {
+            return ClusterDiagnosis.of(cluster, view)
+                    .withUnknownCalls(
+                            view, "To see them, add io.gossipdiscovery:gossip-discovery-calls to the applications.");
+        }
+        return asksAll ? ClusterDiagnosis.ofAllCalls(cluster, view) : ClusterDiagnosis.of(cluster, view);
+    }
+
+    /** Returns a line if some members lack the module, because their calls are not listed. */
+    private static List<String> coverage(ClusterView view) {
+        int withCalls = view.withCalls().size();
+        int all = view.live().size();
+        return withCalls == all
+                ? List.of()
+                : List.of("Only nodes with %s report their calls: %s of %s."
+                        .formatted(CallsModule.LABEL, withCalls, all));
     }
 
     private static Table table(CallGraph graph) {
@@ -124,7 +146,7 @@ final class CallsCommand extends ClusterCommand {
                 + (it.waiting() == 0 ? "" : " (" + it.waiting() + " waiting)");
     }
 
-    private static List<String> mermaid(ClusterDiagnosis calls) {
+    private static List<String> mermaid(ClusterDiagnosis calls, ClusterView view) {
         List<String> lines = new ArrayList<>(List.of("flowchart LR"));
         Map<String, String> ids = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (Edge it : calls.edges()) {
@@ -134,7 +156,7 @@ final class CallsCommand extends ClusterCommand {
         for (UncountedEdge it : calls.uncounted()) {
             lines.add("    " + node(it.caller(), ids) + " -- not counted --> " + node(it.service(), ids));
         }
-        calls.gaps().forEach(it -> lines.add("    %% " + it));
+        Stream.concat(coverage(view).stream(), calls.gaps().stream()).forEach(it -> lines.add("    %% " + it));
         return lines;
     }
 

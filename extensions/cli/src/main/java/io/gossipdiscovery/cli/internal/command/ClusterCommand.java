@@ -81,9 +81,14 @@ abstract class ClusterCommand implements Callable<Integer> {
             return new Answer(true, lines, lines);
         }
 
+        /** Creates a failed result of one line. */
+        static Answer no(String line) {
+            return new Answer(false, List.of(), List.of(line));
+        }
+
         /** Creates a failed result for an unknown name, with suggestions of similar names. */
         static Answer unknown(String sentence, String name, Collection<String> known) {
-            return new Answer(false, List.of(), List.of(sentence + Sentences.suggestion(name, known)));
+            return no(sentence + Sentences.suggestion(name, known));
         }
 
         /** Returns names as text, such as "a, b, c, d, e and 7 others". */

@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.gossipdiscovery.calls.internal.NamedBalancer;
+import io.gossipdiscovery.calls.internal.NodeCalls;
+import io.gossipdiscovery.calls.internal.balancer.Balancer;
+import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.cli.internal.ClusterClient;
+import io.gossipdiscovery.cli.internal.ClusterDiagnosis;
+import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
-import io.gossipdiscovery.internal.calls.NamedBalancer;
-import io.gossipdiscovery.internal.calls.balancer.Balancer;
-import io.gossipdiscovery.internal.calls.balancer.Outcome;
 import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.routing.Candidate;
@@ -40,11 +45,11 @@ class CallsCommandTest {
 
     @BeforeAll
     static void start() {
-        RunningNode shop = cluster.start("shop", "");
-        RunningNode orders = cluster.start("orders", "");
-        cluster.start("stock", "");
-        cluster.start("cart", "");
-        cluster.kill(cluster.start("cart", ""));
+        RunningNode shop = cluster.startWithCalls("shop");
+        RunningNode orders = cluster.startWithCalls("orders");
+        cluster.startWithCalls("stock");
+        cluster.startWithCalls("cart");
+        cluster.kill(cluster.startWithCalls("cart"));
         keepCalling(shop, "orders", Outcome.TIMEOUT);
         keepCalling(orders, "stock", Outcome.ERROR);
         keepCalling(shop, "cart", Outcome.SUCCESS);
@@ -93,7 +98,7 @@ class CallsCommandTest {
                 .containsPattern("orders +1 +stock")
                 .doesNotContain("cart");
         assertThat(cluster.run("calls", "cart").code()).isZero();
-        assertThat(cluster.run("calls", "shop").out()).contains("No caller with the starter since 2");
+        assertThat(cluster.run("calls", "shop").out()).contains("No caller with gossip-discovery-calls since 2");
         assertThat(cluster.run("calls", "stok").out()).contains("Did you mean stock?");
     }
 
@@ -138,7 +143,7 @@ class CallsCommandTest {
     void aMinorityOfFailuresIsPrintedButFailsNoCommand() {
         try (TestCluster other = new TestCluster(KEY)) {
             Balancer<String> balancer = new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
-            other.start("stock", "").diagnostics().add(new NamedBalancer("stock", balancer));
+            other.startWithCalls("stock").diagnostics().add(new NamedBalancer("stock", balancer));
             for (int i = 0; i < 200; i++) {
                 // The calls of the last ten seconds, none of which has a known duration.
                 long now = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(50L * (200 - i));
@@ -157,12 +162,12 @@ class CallsCommandTest {
     @Test
     void uncountedCallsAreListedWithOneHintAndFailNoCommand() {
         try (TestCluster other = new TestCluster(KEY)) {
-            RunningNode shop = other.start("shop", "");
-            RunningNode orders = other.start("orders", "");
-            other.start("stock", "");
+            RunningNode shop = other.startWithCalls("shop");
+            RunningNode orders = other.startWithCalls("orders");
+            other.startWithCalls("stock");
             shop.diagnostics().add(new PlainCaller("orders"));
             shop.diagnostics().add(new PlainCaller("stock"));
-            orders.diagnostics().servedRequests().window().addServed(200, System.nanoTime());
+            NodeCalls.of(orders).local().served().window().addServed(200, System.nanoTime());
             keepCalling(orders, "stock", Outcome.SUCCESS);
 
             for (String command : List.of(
@@ -186,6 +191,73 @@ class CallsCommandTest {
             assertThat(other.run("services").out()).contains("stock (some callers only)");
             assertThat(other.run("services", "--json").out()).contains("SOME_CALLERS");
             assertThat(other.run("calls", "--json").out()).contains("\"uncounted\"", "\"shop\"");
+        }
+    }
+
+    @Test
+    void failingCallsAreFoundAlthoughTheOldestMemberLacksTheModule() throws IOException {
+        try (TestCluster other = new TestCluster(KEY)) {
+            other.start("front", "");
+            other.start("stock", "");
+            RunningNode shop = other.startWithCalls("shop");
+            keepCalling(shop, "stock", Outcome.ERROR);
+
+            for (String command : List.of("services", "services stock", "explain stock", "calls", "calls --all")) {
+                Result result = other.run(command.split(" "));
+                assertThat(result.out())
+                        .as(command)
+                        .contains("100 % of the calls to stock fail")
+                        .doesNotContain("may be missing", "unknown");
+                assertThat(result.code()).as(command).isOne();
+            }
+            assertThat(other.run("services").out())
+                    .containsPattern("stock \\(members with the module only\\) +[\\d.]+/s +100 %")
+                    .containsPattern("shop +none measured")
+                    .doesNotContainPattern("front .*none measured");
+            assertThat(other.run("services", "front").out()).hasLineCount(2);
+            String coverage = "Only nodes with gossip-discovery-calls report their calls: 1 of 3.";
+            assertThat(other.run("calls", "front").out())
+                    .contains("No caller with gossip-discovery-calls since", coverage);
+            assertThat(other.run("calls", "--mermaid").out()).contains("%% " + coverage);
+
+            try (Relay relay = new Relay(other.address(0))) {
+                for (String command : List.of("services", "calls")) {
+                    Result result = other.run(command, "--seed", relay.address());
+                    assertThat(result.out())
+                            .containsOnlyOnce("Ask shop-3 at " + shop.self().address());
+                    assertThat(result.code()).as(command).isEqualTo(3);
+                }
+            }
+        }
+    }
+
+    @Test
+    void anotherMemberWithTheModuleIsAskedIfTheOldestDoesNotAnswer() throws Exception {
+        try (TestCluster other = new TestCluster("")) {
+            other.start("front", "");
+            RunningNode oldest = other.startWithCalls("shop");
+            keepCalling(other.startWithCalls("shop"), "front", Outcome.ERROR);
+            ClusterClient client = new ClusterClient(
+                    NodeConfig.local().cluster("test").seeds(other.address(0).toString()));
+            ClusterView stale = client.view();
+            other.kill(oldest);
+
+            assertThat(ClusterDiagnosis.of(client, stale).lines())
+                    .anyMatch(it -> it.contains("of the calls to front fail"));
+        }
+    }
+
+    @Test
+    void aServiceThatStoppedBeforeTheFirstMemberWithTheModuleStartedIsStillDown() {
+        try (TestCluster other = new TestCluster(KEY)) {
+            other.start("front", "");
+            other.stop(other.start("visits", ""));
+            other.startWithCalls("shop");
+
+            Result result = other.run("services");
+
+            assertThat(result.out()).containsOnlyOnce("visits has no instance");
+            assertThat(result.code()).isOne();
         }
     }
 

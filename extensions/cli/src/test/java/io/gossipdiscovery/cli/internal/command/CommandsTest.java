@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each command with an encrypted cluster of three nodes. Tests that change it use another one. */
 class CommandsTest {
@@ -59,6 +60,26 @@ class CommandsTest {
         assertThat(JsonParser.parseString(services.out()).getAsJsonArray())
                 .extracting(it -> it.getAsJsonObject().get("instance").getAsString())
                 .containsExactlyInAnyOrder("cart-1", "stock-2", "stock-3");
+    }
+
+    @Test
+    void withoutTheModuleForCallsServicesAreOnlyOneTable() {
+        assertThat(cluster.run("services").out().lines())
+                .hasSize(4)
+                .first()
+                .asString()
+                .matches("SERVICE +INSTANCE +ADDRESS +STATUS +VERSION +NODE +CALLED");
+        assertThat(cluster.run("services", "--json").out()).doesNotContain("sampled", "lastMinute");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"calls", "calls stock", "calls --all", "calls --mermaid", "calls --json"})
+    void withoutTheModuleCallsSaysWhatToAdd(String command) {
+        Result calls = cluster.run(command.split(" "));
+        assertThat(calls.out())
+                .contains("add io.gossipdiscovery:gossip-discovery-calls")
+                .hasLineCount(1);
+        assertThat(calls.code()).isEqualTo(3);
     }
 
     @Test

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
 import io.gossipdiscovery.model.ProblemKind;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -47,13 +50,38 @@ class ExitCodesTest {
     @Test
     void anApplicationOfWhichNoMemberAnswersLeavesTheAnswerOpen() {
         CompletableFuture<byte[]> never = new CompletableFuture<>();
-        cluster.start("stock", "").messaging().respond("gossip-discovery.calls", query -> never.join());
+        cluster.startWithCalls("cart");
+        cluster.startWithCalls("stock").messaging().respond("gossip-discovery.calls", query -> never.join());
 
         Result result = cluster.run("services");
         never.complete(null);
 
         assertThat(result.out()).contains("The calls of stock are unknown.");
         assertThat(result.code()).isEqualTo(3);
+    }
+
+    @Test
+    @Tag("slow")
+    void aCallToAServiceThatHasNeverJoinedIsPrintedButIsNoAlarm() {
+        RunningNode orders = cluster.start("orders", "");
+        orders.diagnostics().missingServices().add("stock", Found.NOWHERE, Instant.now());
+        cluster.awaitEverywhere(it -> !it.problems().isEmpty());
+        String entry = "orders calls stock, which has no instance.";
+
+        for (String command : List.of("services", "services orders", "services STOCK", "explain stock")) {
+            Result result = cluster.run(command.split(" "));
+            assertThat(result.out()).as(command).containsOnlyOnce(entry).doesNotContain("No service");
+            assertThat(result.code()).as(command).isEqualTo(command.matches("(?i).*stock") ? 1 : 0);
+        }
+        assertThat(cluster.run("services", "shop").out()).doesNotContain("stock");
+        Result members = cluster.run("members");
+        assertThat(members.out()).doesNotContain("PROBLEMS");
+        assertThat(members.code()).isZero();
+
+        cluster.startWithCalls("cart");
+        assertThat(cluster.run("services").out()).containsOnlyOnce(entry);
+        cluster.start("stock", "");
+        TestCluster.await(() -> !cluster.run("services").out().contains(entry));
     }
 
     @Test

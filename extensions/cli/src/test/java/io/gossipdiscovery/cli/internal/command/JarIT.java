@@ -27,13 +27,16 @@ class JarIT {
     private static final String PACKAGE = "  Package: ";
 
     @ParameterizedTest
-    @CsvSource({"members, stock", "settings, probe.interval"})
+    @CsvSource({"members, stock", "settings, probe.interval", "calls --all, callGraph"})
     void theJarReadsAClusterByItself(String verb, String expected) {
         try (TestCluster cluster = new TestCluster("")) {
             cluster.start("stock", "1.0");
+            if (verb.startsWith("calls")) {
+                cluster.startWithCalls("shop");
+            }
             List<String> command = new ArrayList<>();
             command.addAll(List.of("-jar", JAR.toString()));
-            command.addAll(List.of(cluster.withSeed(verb, "--json")));
+            command.addAll(List.of(cluster.withSeed((verb + " --json").split(" "))));
 
             ProcessBuilder java = ChildProcess.jvm(command).redirectErrorStream(true);
             // The JVM would print these options in front of the output.
@@ -42,6 +45,13 @@ class JarIT {
 
             assertThat(result.exitCode()).as(result.output()).isZero();
             assertThat(result.output()).contains(expected).hasLineCount(1);
+        }
+    }
+
+    @Test
+    void theJarHasNothingForSpring() throws IOException {
+        try (ZipFile jar = new ZipFile(JAR.toFile())) {
+            assertThat(jar.stream().map(ZipEntry::getName)).noneMatch(name -> name.contains("spring"));
         }
     }
 

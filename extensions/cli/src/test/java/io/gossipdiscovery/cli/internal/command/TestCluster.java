@@ -1,6 +1,8 @@
 package io.gossipdiscovery.cli.internal.command;
 
+import io.gossipdiscovery.calls.internal.NodeCalls;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.CallsModule;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.Transport;
@@ -71,6 +73,19 @@ public final class TestCluster implements AutoCloseable {
         return start(service, version, Network.SOCKETS, 0);
     }
 
+    /** Starts a node with the module for calls, and waits until all nodes know that it has the module. */
+    RunningNode startWithCalls(String service) {
+        RunningNode node = start(service, "");
+        NodeCalls.of(node);
+        awaitEverywhere(it -> it.id().equals(node.self()) && CallsModule.isIn(it));
+        return node;
+    }
+
+    /** Waits until each node knows such a member. */
+    void awaitEverywhere(Predicate<Member> condition) {
+        await(() -> nodes.stream().allMatch(it -> it.members().stream().anyMatch(condition)));
+    }
+
     /** Starts a node on the port that an earlier node has used. */
     RunningNode startAt(int port, String service) {
         return start(service, "", Network.SOCKETS, port);
@@ -93,8 +108,7 @@ public final class TestCluster implements AutoCloseable {
 
     private void awaitEnd(RunningNode node, MemberStatus status) {
         nodes.remove(node);
-        Predicate<Member> hasEnded = it -> it.id().equals(node.self()) && it.status() == status;
-        await(() -> nodes.stream().allMatch(it -> it.members().stream().anyMatch(hasEnded)));
+        awaitEverywhere(it -> it.id().equals(node.self()) && it.status() == status);
     }
 
     /** Starts a node that sends nothing to another one by UDP. */

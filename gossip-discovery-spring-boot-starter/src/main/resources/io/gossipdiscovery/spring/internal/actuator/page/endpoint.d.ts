@@ -159,7 +159,6 @@ export type FiguresState =
 
 export type Gap =
     | 'SILENT'
-    | 'TOO_OLD'
     | 'INVALID'
     | 'TRUNCATED';
 
@@ -319,6 +318,7 @@ export type ProblemKind =
     | 'VIEWS_DIFFER'
     | 'BRIDGE_OPEN'
     | 'NO_INSTANCE'
+    | 'MISSING_SERVICE'
     | 'FALLBACK_UNREACHABLE';
 
 export interface RejectedSender {

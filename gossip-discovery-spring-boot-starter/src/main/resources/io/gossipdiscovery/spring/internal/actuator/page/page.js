@@ -108,6 +108,8 @@ export function createView() {
     const absent = findAbsent(cluster, query);
     const rollouts = findRollouts(cluster, instances, now);
     const names = [...instances.flatMap(it => [it.service, it.node]), ...absent.map(it => it.name)];
+    // A service that never had an instance appears only in the diagnosis.
+    names.push(...query.split(/\s+/).filter(Boolean));
     if (!page.layout || !page.isPointerOverTiles) {
         page.layout = layoutFor(instances, absent);
     }
@@ -115,6 +117,8 @@ export function createView() {
         ...page,
         report,
         cluster,
+        // The panel of a service shows its calls, so it exists only with the module for calls.
+        service: cluster.self.hasCalls ? page.service : '',
         layout: page.layout,
         now,
         instances,

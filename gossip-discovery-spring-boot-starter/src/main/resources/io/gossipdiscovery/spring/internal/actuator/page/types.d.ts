@@ -9,6 +9,7 @@ export type Report = json.ClusterDescriptor &
 export interface Member extends Omit<json.MemberDescriptor, 'started' | 'since'> {
     started: number;
     since?: number;
+    hasCalls?: boolean; // whether it has the module for calls
 }
 
 /** The states that an instance itself can have. A suspect is shown as frozen if its member is. */
@@ -28,6 +29,7 @@ export interface Instance extends Omit<json.InstanceDescriptor, 'since' | 'state
     since?: number;
     isLatest: boolean; // whether it has the latest version of its service
     served?: json.Metrics & { share: number }; // if it has reported requests; the share is that of its service's
+    isCounted?: boolean; // whether it counts its requests, and this node asks for them
     isSampled?: boolean; // whether only a sample of the members was asked
     calls?: json.FiguresDescriptor; // if this application calls its service
     faults: ReportedFault[]; // what its callers in the whole cluster report
@@ -56,6 +58,8 @@ export interface Cluster {
     live: Member[];
     others: Member[]; // the live members but this node
     hasNewcomers: boolean;
+    isMixed: boolean; // whether some members lack the module for calls
+    partlyCounted: Set<string>; // the services, in lower case, whose requests may pass only members without the module
     instances: Instance[];
     services: string[]; // the names, also of the absent ones
     absent: AbsentService[];

@@ -16,8 +16,10 @@ export function absentState({ state, since }) {
     if (state === 'FALLBACK') {
         return { shape: 'elsewhere', text: 'Through the fallback' };
     }
-    const time = since ? ` since ${clock(since)}` : '';
-    return { shape: 'absent', text: state === 'UNKNOWN' ? 'No such service' : `No instance${time}` };
+    if (state === 'UNKNOWN') {
+        return { shape: 'unknown', text: 'No such service' };
+    }
+    return { shape: 'absent', text: `No instance${since ? ` since ${clock(since)}` : ''}` };
 }
 
 /**

@@ -3,7 +3,7 @@
 import { clock, countOf, duration, exactDuration, HOUR, listOf, SECOND } from './text.js';
 
 /** @import { CallGraph, Edge, Gap, Metrics, Problem } from '../endpoint.js' */
-/** @import { Instance, Report, ReportedFault } from '../types.js' */
+/** @import { Cluster, Instance, Report, ReportedFault } from '../types.js' */
 
 /** Fewer calls are given as numbers, because a percentage of them would mislead. */
 const MIN_CALLS_FOR_PERCENTAGE = 20;
@@ -11,7 +11,6 @@ const MIN_CALLS_FOR_PERCENTAGE = 20;
 /** @type {Record<Gap, string>} */
 const GAPS = {
     SILENT: 'did not answer',
-    TOO_OLD: 'cannot report calls, because of an earlier release',
     INVALID: 'sent an invalid answer',
     TRUNCATED: 'reported only a part of many services',
 };
@@ -110,15 +109,20 @@ export function isAboutCalls({ kind, affected }) {
 }
 
 /**
- * Returns a sentence such as "None of 1,240 requests failed in the last minute."
+ * Returns a sentence such as "None of 1,240 requests failed in the last minute.", or an empty string if nothing is
+ * known about the requests.
  *
- * @param {CallGraph} [graph]
+ * @param {CallGraph | undefined} graph
+ * @param {Cluster} cluster
  */
-export function measuredText(graph) {
+export function measuredText(graph, { isMixed }) {
     const all = graph?.services ?? [];
     /** @param {'calls' | 'errors'} name */
     const sum = name => all.reduce((total, it) => total + it.lastMinute[name], 0);
-    const calls = `${graph && graph.asked < graph.members ? 'about ' : ''}${countOf(sum('calls'), 'request')}`;
+    if (!graph || (isMixed && !sum('calls'))) {
+        return '';
+    }
+    const calls = `${graph.asked < graph.members ? 'about ' : ''}${countOf(sum('calls'), isMixed ? 'counted request' : 'request')}`;
     const failed = sum('errors') ? sum('errors').toLocaleString('en') : 'None';
     return `${sum('calls') ? `${failed} of ${calls} failed` : 'No requests were measured'} in the last minute.`;
 }

@@ -11,7 +11,7 @@ import { capitalize } from './text.js';
  * @param {Cluster} cluster
  * @param {Report} report
  */
-export function setCalls({ instances }, { calls, callGraph }) {
+export function setCalls({ instances, self }, { calls, callGraph }) {
     const own = new Map(calls.map(it => [`${it.service}/${it.id}/${it.node}`.toLowerCase(), it]));
     /** @type {Map<string, Instance['served']>} */
     const served = new Map();
@@ -24,17 +24,21 @@ export function setCalls({ instances }, { calls, callGraph }) {
     }
     for (const it of instances) {
         it.calls = own.get(it.key.toLowerCase());
+        it.isCounted = self.hasCalls && it.member.hasCalls;
         it.isSampled = Boolean(callGraph && callGraph.asked < callGraph.members);
         it.served = served.get(`${it.service}/${it.node}`.toLowerCase());
     }
 }
 
 /**
- * Returns a text such as "served 12/s, no errors, p95 40 ms".
+ * Returns a text such as "served 12/s, no errors, p95 40 ms", or an empty string if its requests are not counted.
  *
  * @param {Instance} it
  */
-export function servedText({ served, isSampled }) {
+export function servedText({ served, isCounted, isSampled }) {
+    if (!isCounted) {
+        return '';
+    }
     return served ? `served ${metricsText(served)}` : `no requests measured${isSampled ? ', or not in the sample' : ''}`;
 }
 

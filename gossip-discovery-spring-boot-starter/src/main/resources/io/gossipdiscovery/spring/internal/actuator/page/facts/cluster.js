@@ -9,6 +9,9 @@ import { SECOND, toTime } from './text.js';
 /** The services of a new member may not have arrived yet. If none arrive within this time, it has none. */
 const TIME_TO_ANNOUNCE = 10 * SECOND;
 
+/** The name of the optional module for calls. A member that has the module has a label of this name. */
+export const CALLS_MODULE = 'gossip-discovery-calls';
+
 /**
  * Joins members and instances, and converts their times to numbers.
  *
@@ -44,6 +47,11 @@ export function readCluster(report) {
         markLatestVersion(all);
         setLabels(all);
     });
+    const isMixed = [...live.filter(member => member.services.length), ...callers].some(member => !member.hasCalls);
+    const partlyCounted = [
+        ...instances.filter(it => it.state !== 'DEAD' && !it.member.hasCalls).map(it => it.service),
+        ...(isMixed ? report.absent.map(it => it.name) : []),
+    ];
     return {
         name: report.cluster,
         self,
@@ -51,6 +59,8 @@ export function readCluster(report) {
         live,
         // New members may still register services, so the report must be evaluated again later.
         hasNewcomers: callers.length < withoutServices.length,
+        isMixed,
+        partlyCounted: new Set(partlyCounted.map(name => name.toLowerCase())),
         others: live.filter(member => member !== self),
         instances,
         services: Object.keys(report.services),
@@ -70,6 +80,7 @@ function readMember(member) {
         ...member,
         started: Date.parse(member.started),
         since: toTime(member.since),
+        hasCalls: CALLS_MODULE in member.labels,
     };
 }
 

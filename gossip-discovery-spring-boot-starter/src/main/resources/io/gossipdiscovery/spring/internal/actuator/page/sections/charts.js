@@ -6,7 +6,7 @@ import { clock, MINUTE, SECOND } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 
 /** @import { CallGraph, ServiceMetrics } from '../endpoint.js' */
-/** @import { Instance, Report, View } from '../types.js' */
+/** @import { Instance, View } from '../types.js' */
 
 const STEP = 30 * SECOND;
 const TICK = 5 * MINUTE;
@@ -17,13 +17,14 @@ const MIN_TOP_SHARE = 0.1;
 const SOURCES = { CALLERS: 'its callers', INSTANCES: 'its instances', SOME_CALLERS: 'only some of its callers' };
 
 /**
- * @param {Report} report
+ * @param {View} view
  * @param {string} service
  */
-export function drawCallsTo(report, service) {
+export function drawCallsTo({ report, cluster }, service) {
     const it = callsTo(report, service);
+    const isPartial = cluster.partlyCounted.has(service.toLowerCase());
     if (!it || !report.callGraph) {
-        return service && html`<div class="traffic"><span class="none">no requests measured</span></div>`;
+        return service && cluster.self.hasCalls && !isPartial && html`<div class="traffic"><span class="none">no requests measured</span></div>`;
     }
     const { calls, seconds, errors, waiting, p95Millis } = it.lastMinute;
     const { rates, failed, incomplete } = readChart(it, report.callGraph);
@@ -40,6 +41,7 @@ export function drawCallsTo(report, service) {
             ${!calls && html`<span class="wide">${waiting ? 'none ended' : 'no request'} in the last minute</span>`}
             ${notes.length > 0 && html`<span class="wide">${notes.join(', ')}</span>`}
             ${it.source === 'SOME_CALLERS' && html`<span class="wide">from some callers only</span>`}
+            ${isPartial && html`<span class="wide">from members with the module only</span>`}
             ${it.versions.length > 1 && it.versions.map(({ name, lastMinute }) => html`
                 <span class="of-version"><b>${name || 'no version'}</b> ${metricsText(lastMinute)}</span>`)}
         </div>`;
@@ -57,8 +59,9 @@ export function drawSeverity(color) {
  */
 export function drawCharts(view, graph, instances) {
     const it = callsTo(view.report, view.service);
+    const isPartial = view.cluster.partlyCounted.has(view.service.toLowerCase());
     if (!it) {
-        return html`<p class="soft note">No requests to it have been measured.</p>`;
+        return !isPartial && html`<p class="soft note">No requests to it have been measured.</p>`;
     }
     const { calls, seconds, errors, clientErrors, waiting, p50Millis, p95Millis, p99Millis } = it.lastMinute;
     const isServed = it.source === 'INSTANCES';
@@ -91,7 +94,7 @@ export function drawCharts(view, graph, instances) {
                 ${marks.map(({ at, shape }) => html`<span class="mark" style=${place(at)}>${drawShape(shape)}</span>`)}
             </div>
             <p class="soft">
-                Counted by ${SOURCES[it.source]}.<br />
+                Counted by ${SOURCES[it.source]}${isPartial && ', as far as they have the module'}.<br />
                 ${p95Millis > 0 && ` Estimated latency: p50 ${latencyText(p50Millis)}, p95 ${latencyText(p95Millis)}, p99 ${latencyText(p99Millis)}.`}
             </p>
             ${marks.slice(-3).map(({ at, shape, text }) => html`<p>${drawShape(shape)} ${clock(at)} ${text}</p>`)}

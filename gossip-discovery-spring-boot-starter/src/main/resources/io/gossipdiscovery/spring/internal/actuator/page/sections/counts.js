@@ -19,6 +19,7 @@ export function drawCounts({ cluster, report, instances, absent, query, layout }
     const note = isFirstDay ? 'on this machine' : agreementText(cluster, report);
     const older = instances.filter(it => shapeOf(it) === 'up-older').length;
     const empty = absent.filter(hasNoSubstitute).length;
+    const emptyShape = absent.some(it => hasNoSubstitute(it) && it.state !== 'UNKNOWN') ? 'absent' : 'unknown';
     return html`
         <p class="counts">
             ${counts.map(([state, { length }]) => html`
@@ -27,7 +28,7 @@ export function drawCounts({ cluster, report, instances, absent, query, layout }
                     ${drawShape(STATES[state].shape)}<b>${length.toLocaleString('en')}</b> ${STATES[state].label}
                 </button>
                 ${state === 'UP' && older > 0 && drawLegend('up-older', older, 'of them with the previous version')}`)}
-            ${empty > 0 && drawLegend('absent', empty, `${empty === 1 ? 'service' : 'services'} without instances`)}
+            ${empty > 0 && drawLegend(emptyShape, empty, `${empty === 1 ? 'service' : 'services'} without instances`)}
             ${!query && html`<span class="soft">${note}</span>`}
         </p>`;
 }

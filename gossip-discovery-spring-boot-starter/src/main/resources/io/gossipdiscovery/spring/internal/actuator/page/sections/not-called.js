@@ -1,6 +1,7 @@
 /* The section "Not called now, and why". */
 
-import { absentReason, hasNoSubstitute } from '../facts/absent.js';
+import { absentReason, absentState, hasNoSubstitute } from '../facts/absent.js';
+import { isSameName } from '../facts/call-graph.js';
 import { byService } from '../facts/cluster.js';
 import { reasonText, RECENT_DEATH, stateFact, STATES } from '../facts/states.js';
 import { countOf } from '../facts/text.js';
@@ -46,21 +47,24 @@ export function drawCauses(id, title, lines) {
 }
 
 /**
- * Returns a line for each service that has no instance to show, those that existed first.
+ * Returns a line for each service that has no instance to show, those that existed first. An unknown name has none
+ * while the diagnosis says the same.
  *
  * @param {View} view
  * @returns {Cause[]}
  */
-function listAbsent({ absent }) {
+function listAbsent({ absent, problems }) {
     const all = absent
         .filter(hasNoSubstitute)
+        .filter(it => !problems.some(({ kind, subject }) => kind === 'MISSING_SERVICE' && isSameName(subject, it.name)))
         .filter(it => !it.instances.some(dead => it.ended[0]?.node === dead.node))
         .sort((a, b) => Number(a.state === 'UNKNOWN') - Number(b.state === 'UNKNOWN'));
     const lines = all
         .slice(0, MAX_LINES)
-        .map(it => ({ name: it.name, shape: 'absent', text: absentReason(it), who: BY_ALL, find: it.name }));
-    const more = { name: `${all.length - MAX_LINES} more`, shape: 'absent', who: BY_ALL };
-    return all.length > MAX_LINES ? [...lines, { ...more, text: 'Have no instance. See the services above.' }] : lines;
+        .map(it => ({ name: it.name, shape: absentState(it).shape, text: absentReason(it), who: BY_ALL, find: it.name }));
+    const rest = all.slice(MAX_LINES);
+    const more = { name: `${rest.length} more`, text: 'Have no instance. See the services above.', who: BY_ALL };
+    return rest.length ? [...lines, { ...more, shape: absentState(rest[0]).shape }] : lines;
 }
 
 /**

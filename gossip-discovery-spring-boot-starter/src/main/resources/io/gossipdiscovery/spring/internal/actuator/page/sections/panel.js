@@ -33,7 +33,7 @@ export function drawPanel(view) {
                     ${phases.length > 0 && drawPhases(phases)}
                     ${drawSteps(steps)}`}
                 <p class="actions">
-                    ${it?.service && html`<button class="link" data-service=${it.service}>Callers of ${it.service}</button>`}
+                    ${it?.service && view.cluster.self.hasCalls && html`<button class="link" data-service=${it.service}>Callers of ${it.service}</button>`}
                     <button class="link" data-copy="text">Copy as text</button>
                     <button class="link" data-copy="link">Copy link</button>
                 </p>

@@ -19,8 +19,18 @@ const WITH_OWN_SECTION = ['NO_INSTANCE', 'INSTANCES_LOST', 'VIEWS_DIFFER', 'CALL
 const MAX_NAMES = 6;
 
 /** @param {Problem} problem */
-function hasRow({ severity, kind }) {
-    return severity === 'CRITICAL' || !WITH_OWN_SECTION.includes(kind);
+function hasRow({ severity, kind, affected }) {
+    return severity === 'CRITICAL' || affected.length > 0 || !WITH_OWN_SECTION.includes(kind);
+}
+
+/**
+ * Returns whether a problem is about an unknown name, with no counted calls that show an outage. A gateway may have
+ * taken the name from a request.
+ *
+ * @param {Problem} problem
+ */
+function isOnlyAName({ kind, severity }) {
+    return kind === 'MISSING_SERVICE' && severity !== 'CRITICAL';
 }
 
 /**
@@ -56,7 +66,7 @@ export function drawProblems({ problems, cluster }, told) {
  */
 export function headlineOf(problems, cluster) {
     // A planned stop or a crash that others have absorbed stays listed for long, and must not blur a new outage.
-    const current = problems.filter(it => it.service && !it.ended && hasRow(it));
+    const current = problems.filter(it => it.service && !it.ended && hasRow(it) && !isOnlyAName(it));
     const services = [...new Map(current.map(it => [it.service.toLowerCase(), it.service])).values()];
     if (!problems[0].service) {
         return problemSentence(problems[0], cluster);
@@ -81,11 +91,11 @@ export function headlineOf(problems, cluster) {
  */
 export function problemSentence(problem, cluster) {
     const { subject, summary, detail, since, before, severity } = problem;
-    const words = summary.replace(/\.$/, '').split(' ');
+    const words = summary.replace(/\.$/, '').split(/(,? )/);
     const at = words.indexOf(subject);
     const when = [since && `since ${clock(Date.parse(since))}`, before && `before: ${before}`].filter(Boolean).join('; ');
     const effect = `${when && `${capitalize(when)}. `}${detail}`.replaceAll(' %', '\u00a0%');
-    const parts = words.flatMap((word, i) => [i > 0 && ' ', i === at ? drawSubject(problem, cluster) : word]);
+    const parts = words.map((word, i) => (i === at && !isOnlyAName(problem) ? drawSubject(problem, cluster) : word));
     return { fact: html`${parts}.`, effect, isAlarm: severity === 'CRITICAL', isWarning: true, problem };
 }
 
@@ -93,13 +103,13 @@ export function problemSentence(problem, cluster) {
  * @param {Problem} problem
  * @param {Cluster} cluster
  */
-function drawSubject(problem, { instances }) {
+function drawSubject(problem, { instances, self }) {
     const { subject, services } = problem;
     const instance = instances.find(it => it.name === subject && it.service !== subject);
     if (instance) {
         return html`<button class="link" data-show=${subject}>${instance.label}</button>`;
     }
-    if (isAboutCalls(problem)) {
+    if (self.hasCalls && isAboutCalls(problem)) {
         return html`<button class="link" data-service=${subject}>${subject}</button>`;
     }
     return services.includes(subject) ? html`<button class="link" data-query=${subject}>${subject}</button>` : subject;

@@ -5,11 +5,11 @@ import { measuredText } from '../facts/call-graph.js';
 import { byService, callable, labelOf } from '../facts/cluster.js';
 import { similarService } from '../facts/search.js';
 import { STATES, stateText } from '../facts/states.js';
-import { clock, clockWithSeconds, duration, listOf, SECOND } from '../facts/text.js';
+import { clock, clockWithSeconds, countOf, duration, listOf, SECOND } from '../facts/text.js';
 import { html } from '../lib/draw.js';
 import { headlineOf } from './problems.js';
 
-/** @import { Cluster, Sentence, View } from '../types.js' */
+/** @import { Cluster, Report, Sentence, View } from '../types.js' */
 
 /** @param {Sentence} sentence its effect is not announced, because the counts in it change all the time */
 export function drawSentence({ fact, effect, isAlarm, isWarning }) {
@@ -54,7 +54,7 @@ function noConnection({ failedSince, failure, now }) {
 }
 
 /** @param {View} view */
-function rolloutProgress({ rollouts, report }) {
+function rolloutProgress({ rollouts, report, cluster }) {
     const running = rollouts.filter(rollout => !rollout.ended);
     if (!running.length) {
         return undefined;
@@ -65,7 +65,7 @@ function rolloutProgress({ rollouts, report }) {
             running.length === 1
                 ? `${service} rollout to ${to}: ${done} of ${total} done.`
                 : `${running.length} rollouts: ${listOf(running.map(it => it.service))}.`,
-        effect: measuredText(report.callGraph),
+        effect: checkedText(cluster, report),
     };
 }
 
@@ -83,9 +83,22 @@ function allWell({ cluster, report }) {
     return {
         fact: services.length === 1 && up ? `${services[0][0]} is up.` : `${count} services are up.`,
         effect: services.every(([, all]) => callable(all).length)
-            ? measuredText(report.callGraph)
+            ? checkedText(cluster, report)
             : 'This application calls no instance of some services.',
     };
+}
+
+/**
+ * Says what has been checked: the requests if they are counted, and otherwise only the states of the instances.
+ *
+ * @param {Cluster} cluster
+ * @param {Report} report
+ */
+function checkedText(cluster, { callGraph }) {
+    const all = cluster.instances.filter(it => it.service && it.state !== 'DEAD');
+    const up = all.filter(it => STATES[it.state].isUp).length;
+    const count = `${up === all.length ? 'All' : `${up.toLocaleString('en')} of`} ${countOf(all.length, 'instance')}`;
+    return measuredText(callGraph, cluster) || (all.length > 1 ? `${count} ${up === 1 ? 'is' : 'are'} up.` : '');
 }
 
 /** @param {View} view */

@@ -6,7 +6,7 @@ import { shapeOf, stateText } from '../facts/states.js';
 import { duration } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 import { drawCallsTo } from './charts.js';
-import { inPlaces, tileName } from './tiles.js';
+import { drawServiceLink, inPlaces, tileName } from './tiles.js';
 import { canTry } from './try-it.js';
 
 /** @import { AbsentService, Cluster, Instance, Row, View } from '../types.js' */
@@ -36,10 +36,10 @@ function drawColumn(view, service, all) {
     return html`
         <div key=${service}>
             <h3 class="service">
-                <button class=${service ? 'link' : 'plain'} data-service=${service} disabled=${!service}>${service || 'no service'}</button>${' '}
+                ${drawServiceLink(view.cluster, service)}${' '}
                 <small>${note}</small>
             </h3>
-            ${drawCallsTo(view.report, service)}
+            ${drawCallsTo(view, service)}
             <ul class="large-tiles">
                 ${inPlaces(service, all, view.isPointerOverTiles).map(it => it && drawLargeTile(view, it))}
                 ${absent && drawAbsent(absent)}
@@ -68,7 +68,7 @@ function drawLargeTile({ cluster, now, shown }, it) {
             <button class="tile" data-show=${it.name} data-key=${it.key} aria-label=${tileName(it)}>
                 ${drawShape(shapeOf(it))}
             </button>
-            <span>${text}${it.state !== 'DEAD' && drawServed(it)}</span>
+            <span>${text}${it.state !== 'DEAD' && it.isCounted && drawServed(it)}</span>
         </li>`;
 }
 

@@ -1,6 +1,7 @@
 /* The panel of a service: its charts, its callers on the left, and the services that it calls on the right. */
 
 import { colorOf, edgeFigures, faultsText, gapsText, isSameName, knownSince, sampleText } from '../facts/call-graph.js';
+import { CALLS_MODULE } from '../facts/cluster.js';
 import { problemsOf } from '../facts/search.js';
 import { shapeOf } from '../facts/states.js';
 import { countOf } from '../facts/text.js';
@@ -56,7 +57,7 @@ export function drawServicePanel(view) {
  * @param {Instance[]} instances
  */
 function drawPicture(view, graph, instances) {
-    const { service, report, now } = view;
+    const { service, cluster, report, now } = view;
     const edges = [...graph.edges.toSorted((a, b) => Number(!a.failing) - Number(!b.failing)), ...graph.uncounted];
     const callers = edges.filter(it => isSameName(it.service, service));
     // An application with several services calls under the name of its first one.
@@ -64,11 +65,15 @@ function drawPicture(view, graph, instances) {
     const callees = edges.filter(it => applications.some(name => isSameName(it.caller, name)));
     const since = knownSince(graph, now);
     const running = instances.filter(it => it.state !== 'DEAD').length;
+    const noCallers = `No caller with ${cluster.isMixed ? CALLS_MODULE : 'the starter'} since ${since}.`;
+    const noCallees = instances.some(it => it.state !== 'DEAD' && !it.isCounted)
+        ? `Only instances with ${CALLS_MODULE} report their calls.`
+        : `No call through the starter since ${since}.`;
     return html`
         <div class="topology">
             <div class="callers">
                 <h3>Callers</h3>
-                ${drawArrows(callers, it => it.caller, view) || html`<p class="soft">No caller with the starter since ${since}.</p>`}
+                ${drawArrows(callers, it => it.caller, view) || html`<p class="soft">${noCallers}</p>`}
             </div>
             <div class="middle ${colorOf(report, service)}">
                 <b>${service}</b>
@@ -76,7 +81,7 @@ function drawPicture(view, graph, instances) {
             </div>
             <div class="callees">
                 <h3>It calls</h3>
-                ${drawArrows(callees, it => it.service, view) || html`<p class="soft">No call through the starter since ${since}.</p>`}
+                ${drawArrows(callees, it => it.service, view) || html`<p class="soft">${noCallees}</p>`}
             </div>
         </div>
         <p class="soft note">

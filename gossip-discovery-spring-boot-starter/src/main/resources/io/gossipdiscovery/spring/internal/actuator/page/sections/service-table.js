@@ -6,7 +6,7 @@ import { shapeOf, STATES } from '../facts/states.js';
 import { countOf } from '../facts/text.js';
 import { drawShape, html, memoize } from '../lib/draw.js';
 import { drawCallsTo } from './charts.js';
-import { inPlaces, tileName } from './tiles.js';
+import { drawServiceLink, inPlaces, tileName } from './tiles.js';
 
 /** @import { AbsentService, Cluster, Instance, Row, View } from '../types.js' */
 
@@ -43,7 +43,8 @@ const drawZones = memoize((rows, cluster, shown, keepGaps) => {
  * @param {Row[]} rows
  */
 export function drawServiceTable(view, rows) {
-    const { cluster, report, layout } = view;
+    const { cluster, layout } = view;
+    const { hasCalls } = cluster.self;
     const { headers, cells } = drawZones(rows, cluster, view.shown, view.isPointerOverTiles);
     const isDense = layout === 'many' || rows.length > MAX_HIGH_ROWS;
     const visible = rows.length > MAX_ROWS && !view.showsAllServices ? mostInteresting(rows, view) : rows;
@@ -54,15 +55,15 @@ export function drawServiceTable(view, rows) {
                 <thead role="rowgroup">
                     <tr role="row">
                         <th role="columnheader"><h2 id="services">Services</h2></th>
-                        <th role="columnheader" class="calls">Requests</th>
+                        ${hasCalls && html`<th role="columnheader" class="calls">Requests</th>`}
                         ${headers}
                     </tr>
                 </thead>
                 <tbody role="rowgroup">
                     ${visible.map(([service, all]) => html`
                         <tr role="row" key=${service}>
-                            <th role="rowheader" scope="row">${drawServiceName(service, all)}</th>
-                            <td role="cell" class="calls">${drawCallsTo(report, service)}</td>
+                            <th role="rowheader" scope="row">${drawServiceName(cluster, service, all)}</th>
+                            ${hasCalls && html`<td role="cell" class="calls">${drawCallsTo(view, service)}</td>`}
                             ${all.length ? cells.get(service) : drawAbsent(cluster.absent.find(it => it.name === service))}
                         </tr>`)}
                 </tbody>
@@ -92,17 +93,18 @@ function mostInteresting(rows, { report }) {
 /**
  * Draws name, number of instances and version. During a rollout, draws both versions.
  *
+ * @param {Cluster} cluster
  * @param {string} service
  * @param {Instance[]} all
  */
-function drawServiceName(service, all) {
+function drawServiceName(cluster, service, all) {
     const up = all.filter(it => STATES[it.state].isUp);
     const versions = [...Map.groupBy(up, it => it.version)].sort(
         ([, [a]], [, [b]]) => Number(b.isLatest) - Number(a.isLatest),
     );
     const isRollout = versions.length > 1;
     return html`
-        <button class=${service ? 'link' : 'plain'} data-service=${service} disabled=${!service}>${service || 'no service'}</button>
+        ${drawServiceLink(cluster, service)}
         <small class=${isRollout ? 'only-dense' : ''}>
             ${all.length}${!isRollout && versions[0]?.[0] && html`<span class="version"> · ${versions[0][0]}</span>`}
         </small>

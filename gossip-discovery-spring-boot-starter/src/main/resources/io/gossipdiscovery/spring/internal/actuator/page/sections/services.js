@@ -1,14 +1,16 @@
 /* The section "Services". Few instances get a column for each service, more of them a table. */
 
+import { pageOf } from '../facts/advice.js';
 import { sampleText } from '../facts/call-graph.js';
 import { servedText } from '../facts/calls.js';
+import { CALLS_MODULE } from '../facts/cluster.js';
 import { reasonText, stateText } from '../facts/states.js';
 import { compareNames, countOf, listOf } from '../facts/text.js';
 import { html, memoize } from '../lib/draw.js';
 import { drawServiceColumns } from './service-columns.js';
 import { drawServiceTable } from './service-table.js';
 
-/** @import { AbsentService, Instance, Layout, Row, View } from '../types.js' */
+/** @import { AbsentService, Cluster, Instance, Layout, Row, View } from '../types.js' */
 
 const MAX_FEW = 12;
 const MAX_SOME = 200;
@@ -40,7 +42,31 @@ export function drawServices(view) {
                 Metrics cover the last minute and charts 15 minutes. Each attempt counts. Shaded parts may
                 lack requests, because a process has started since. ${sampleText(graph)}
             </p>`}
-        ${drawUncounted([...new Set(graph?.uncounted.map(it => it.caller))])}`;
+        ${drawUncounted([...new Set(graph?.uncounted.map(it => it.caller))])}
+        ${view.cluster.self.hasCalls ? drawCoverage(view.cluster) : drawOtherPage(view.cluster)}`;
+}
+
+/** @param {Cluster} cluster */
+function drawCoverage({ isMixed, live }) {
+    const count = `${live.filter(it => it.hasCalls).length} of ${countOf(live.length, 'member')}`;
+    return isMixed && html`<p class="soft note">Requests are counted by the members with the module ${CALLS_MODULE}: ${count}.</p>`;
+}
+
+/**
+ * Names a member that has the module for calls, if there is one. The oldest is chosen, so that the name rarely changes.
+ *
+ * @param {Cluster} cluster
+ */
+function drawOtherPage({ instances }) {
+    const all = instances.filter(it => it.member.hasCalls && it.state === 'UP').sort((a, b) => a.started - b.started);
+    const it = all.find(pageOf) ?? all[0];
+    // A member without a management port, such as a plain Java application, has no page.
+    return it && html`
+        <p class="soft note">
+            ${pageOf(it)
+                ? html`The <a href=${pageOf(it)} target="_blank" rel="noreferrer">page of ${it.label}</a> also shows the calls.`
+                : html`${it.label} counts calls, and the command <code>gossip calls</code> lists them.`}
+        </p>`;
 }
 
 /** @param {string[]} callers the applications that do not count their calls */

@@ -1,8 +1,9 @@
-/* What both layouts of the section "Services" need for their tiles. */
+/* What both layouts of the section "Services" need for their names and tiles. */
 
 import { STATES } from '../facts/states.js';
+import { html } from '../lib/draw.js';
 
-/** @import { Instance } from '../types.js' */
+/** @import { Cluster, Instance } from '../types.js' */
 
 /**
  * The places of tiles: keys of instances, by service and zone. While the page is open, instances
@@ -27,6 +28,17 @@ export function inPlaces(cell, instances, keepGaps) {
     const keys = [...known, ...added.map(it => it.key)];
     places.set(cell, keys);
     return keys.map(key => byKey.get(key) ?? null);
+}
+
+/**
+ * Draws the name of a service. A click shows its calls or, without the module for calls, searches for it.
+ *
+ * @param {Cluster} cluster
+ * @param {string} service
+ */
+export function drawServiceLink({ self }, service) {
+    const action = { [self.hasCalls ? 'data-service' : 'data-query']: service };
+    return html`<button class=${service ? 'link' : 'plain'} ...${action} disabled=${!service}>${service || 'no service'}</button>`;
 }
 
 /**

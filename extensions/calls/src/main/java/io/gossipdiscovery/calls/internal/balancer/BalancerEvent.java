@@ -1,0 +1,31 @@
+package io.gossipdiscovery.calls.internal.balancer;
+
+import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.report.calls.ConnectionFailure;
+
+/**
+ * A change in the decisions of a {@link Balancer} that is worth logging.
+ *
+ * @param kind what has changed
+ * @param target the instance that the event is about. For a failover event, this is the instance
+ *     chosen for the call that triggered the event
+ * @param text the evidence or the new state, as human-readable text. For {@code EJECTED}, it is the
+ *     name of a {@link ConnectionFailure}
+ */
+public record BalancerEvent(Kind kind, Target target, String text) {
+    /** The kinds of events. Later versions may add some. */
+    public enum Kind {
+        /** A check has confirmed that the caller cannot connect to the instance. */
+        EJECTED,
+        /**
+         * Calls to the instance fail or are slow significantly more often than calls to the other
+         * instances of its service.
+         */
+        OUTLIER_FOUND,
+        /**
+         * The instance no longer performs worse than the service's other instances. It may have
+         * recovered, or the others may have become just as bad.
+         */
+        OUTLIER_CLEARED
+    }
+}

@@ -1,0 +1,99 @@
+package io.gossipdiscovery.calls.internal.balancer;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The call statistics of a group of comparable instances (same API version), against which
+ * each of them is measured. Not thread-safe.
+ */
+final class SiblingBaseline {
+    /**
+     * The time constant of the exponentially weighted moving average (EWMA) of call durations, {@link #usualNanos()}.
+     */
+    private static final double USUAL_OVER_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    /**
+     * Each call is weighted in the average duration by the time since the previous success. That
+     * time is capped at this value, so that one call after a long pause cannot dominate the
+     * average.
+     */
+    private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** The number of successful calls that are needed before any response is classified as slow. */
+    private static final int MIN_SUCCESSES = 10;
+
+    /** An answer is slow if it takes more than this many times the usual duration. */
+    private static final double SLOW_FACTOR = 4;
+
+    /**
+     * The minimum duration after which a call can count as hanging, however fast the responses
+     * usually are.
+     */
+    private static final long MIN_HANGING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /**
+     * The number of recent calls to all instances of the group, how many of them were unsuccessful
+     * or slow, and how many were unsuccessful. Each instance's {@link OutlierDetector} updates
+     * these totals.
+     */
+    double calls;
+
+    double badCalls;
+    double failedCalls;
+    final DecayingCounter recentCalls = new DecayingCounter();
+    final DecayingCounter recentBadCalls = new DecayingCounter();
+
+    /**
+     * The number of consecutive failed calls, counted across all instances of the service that
+     * share this API version.
+     */
+    long faultsInARow;
+
+    /** The number of consecutive successes from instances that are quicker than is typical. */
+    long quickInARow;
+
+    private double usualNanos;
+    private double usualLog;
+    private long successes;
+    private long lastSuccessNanos;
+
+    /** Returns the average duration of a successful call, or 0 if there was none. */
+    double usualNanos() {
+        return usualNanos;
+    }
+
+    /**
+     * Returns the mean logarithm of the durations of successful calls. Unlike the plain average, it
+     * is barely affected by a few very long calls.
+     */
+    double usualLog() {
+        return usualLog;
+    }
+
+    /** Returns whether a call has run for less than half the time that a typical success takes. */
+    boolean isEarly(long durationNanos) {
+        return usualNanos > 0 && 2.0 * durationNanos < Math.exp(usualLog);
+    }
+
+    /** Returns the duration above which an answer is slow. */
+    double slowNanos() {
+        return SLOW_FACTOR * usualNanos;
+    }
+
+    /** Returns whether a call has run for so long that no answer is to be expected. */
+    boolean isHanging(long durationNanos) {
+        return durationNanos > Math.max(MIN_HANGING_NANOS, slowNanos());
+    }
+
+    boolean isSlow(long durationNanos) {
+        return successes > MIN_SUCCESSES && durationNanos > slowNanos();
+    }
+
+    void addSuccess(long durationNanos, long nowNanos) {
+        long pause = Math.min(MAX_PAUSE_NANOS, nowNanos - lastSuccessNanos);
+        double weight = Math.max(1.0 / ++successes, pause / USUAL_OVER_NANOS);
+        usualNanos += weight * (durationNanos - usualNanos);
+        usualLog += weight * (Math.log1p(durationNanos) - usualLog);
+        lastSuccessNanos = nowNanos;
+    }
+}

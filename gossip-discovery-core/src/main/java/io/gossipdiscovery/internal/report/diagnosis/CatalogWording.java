@@ -1,0 +1,129 @@
+package io.gossipdiscovery.internal.report.diagnosis;
+
+import static io.gossipdiscovery.internal.report.Sentences.names;
+import static io.gossipdiscovery.model.ProblemKind.INSTANCES_LOST;
+import static io.gossipdiscovery.model.ProblemKind.MISSING_SERVICE;
+import static io.gossipdiscovery.model.ProblemKind.NODE_IMPAIRED;
+import static io.gossipdiscovery.model.ProblemKind.NO_INSTANCE;
+import static io.gossipdiscovery.model.ProblemKind.VIEWS_DIFFER;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.report.Sentences;
+import io.gossipdiscovery.internal.report.diagnosis.Diagnoser.Loss;
+import io.gossipdiscovery.internal.report.history.TerminatedInstance;
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Puts into words what the {@link Diagnoser} has found in the catalog and the history. */
+final class CatalogWording {
+
+    private CatalogWording() {}
+
+    static Problem failed(String self, String failure) {
+        return new Problem(NODE_IMPAIRED, self, true, failure + ".", "It shows what it knew before.");
+    }
+
+    static Problem isolated(String self, Instant since) {
+        return failed(self, "This node gets no reply from any member").about(List.of(), since);
+    }
+
+    static Problem unreached(String self) {
+        String detail = "They will consider it dead. Check its firewall and its advertised address.";
+        return new Problem(NODE_IMPAIRED, self, true, "Other members cannot reach this node at " + self + ".", detail);
+    }
+
+    static Problem missing(String service, List<String> callers, Collection<String> known) {
+        return new Problem(
+                        MISSING_SERVICE,
+                        service,
+                        false,
+                        whoCalls(callers) + service + ", which has no instance.",
+                        "Gossip knows no service of this name." + Sentences.suggestion(service, known)
+                                + " If the name is right, check that the service runs and has joined this cluster.")
+                .about(service, null)
+                .withAffected(callers);
+    }
+
+    static Problem withCallers(Problem unavailable, List<String> callers) {
+        return unavailable
+                .withDetail((unavailable.detail() + " " + whoCalls(callers) + unavailable.subject() + ".").strip())
+                .withAffected(callers);
+    }
+
+    private static String whoCalls(List<String> callers) {
+        return names(callers.stream()) + (callers.size() == 1 ? " calls " : " call ");
+    }
+
+    static Problem noInstance(String service, @Nullable TerminatedInstance last, boolean isCritical) {
+        String detail = last == null ? "" : "The last one, " + last.instance().name() + ", " + fate(last) + ".";
+        return new Problem(NO_INSTANCE, service, isCritical, service + " has no instance.", detail);
+    }
+
+    static Problem noHealthyInstance(String service, List<CatalogEntry> entries, boolean isCritical) {
+        String states = names(entries.stream()
+                .map(it -> it.state().name().toLowerCase(Locale.ROOT).replace('_', ' ')));
+        String who = entries.size() == 1 ? "Its instance is " : "Its " + entries.size() + " instances are ";
+        return new Problem(NO_INSTANCE, service, isCritical, service + " has no healthy instance.", who + states + ".");
+    }
+
+    static String fate(CatalogEntry it) {
+        return it.state() == InstanceState.DOWN ? "is unhealthy" : "does not reply to gossip";
+    }
+
+    /** Without a refused connection, only the member's silence is known, and not its death. */
+    static String fate(TerminatedInstance it) {
+        return switch (it.cause()) {
+            case LEFT -> "was stopped";
+            case DEREGISTERED -> "was deregistered";
+            case UNKNOWN -> "has gone";
+            case REPLACED -> "has crashed";
+            case DIED -> it.evidence() == FailureEvidence.CONNECTION_REFUSED ? "has crashed" : "does not reply";
+        };
+    }
+
+    static Problem crashLoop(String service, int crashes, Duration within) {
+        String detail =
+                "It has crashed %d times in a row in the last %d minutes.".formatted(crashes, within.toMinutes());
+        return new Problem(INSTANCES_LOST, service, false, service + " keeps crashing.", detail);
+    }
+
+    static Problem lost(String service, List<Loss> lost, List<CatalogEntry> called, boolean isCritical) {
+        Loss latest = lost.get(lost.size() - 1);
+        String fact = latest.instance().name() + " " + latest.what() + ".";
+        String calls = whereCallsGo(service, called);
+        if (lost.size() == 1) {
+            return new Problem(INSTANCES_LOST, latest.instance().name(), isCritical, fact, calls);
+        }
+        String summary = service + " has lost " + lost.size() + " instances.";
+        return new Problem(INSTANCES_LOST, service, isCritical, summary, "For example, " + fact + " " + calls);
+    }
+
+    private static String whereCallsGo(String service, List<CatalogEntry> called) {
+        if (called.isEmpty()) {
+            return "";
+        }
+        if (called.stream().anyMatch(it -> it.state().mayHaveStopped())) {
+            return "Calls also go to instances that are not confirmed to be running.";
+        }
+        String others = called.size() == 1 ? "instance" : called.size() + " instances";
+        return "Calls go to the other " + others + " of " + service + ".";
+    }
+
+    static Problem lostZone(String zone, int instances, List<String> services) {
+        String summary = "Zone " + zone + " has lost " + instances + " instances.";
+        return new Problem(INSTANCES_LOST, zone, true, summary, "They belong to " + names(services.stream()) + ".");
+    }
+
+    static Problem disagreement(List<String> members) {
+        String who = names(members.stream()) + (members.size() == 1 ? " disagrees" : " disagree");
+        String detail = "The lists of members or instances differ. The command gossip diff shows how.";
+        return new Problem(VIEWS_DIFFER, members.get(0), false, who + " with this node.", detail);
+    }
+}

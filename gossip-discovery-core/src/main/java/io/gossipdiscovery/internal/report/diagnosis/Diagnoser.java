@@ -1,0 +1,358 @@
+package io.gossipdiscovery.internal.report.diagnosis;
+
+import static io.gossipdiscovery.internal.catalog.Router.isHealthy;
+import static io.gossipdiscovery.internal.report.Sentences.byName;
+import static io.gossipdiscovery.internal.report.Sentences.names;
+import static io.gossipdiscovery.model.ProblemKind.LAST_RESORT;
+
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.report.history.Explanation.Status;
+import io.gossipdiscovery.internal.report.history.Observations;
+import io.gossipdiscovery.internal.report.history.TerminatedInstance;
+import io.gossipdiscovery.internal.report.history.TerminatedInstance.Cause;
+import io.gossipdiscovery.internal.report.problems.CatalogProblems;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.model.ProblemKind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says what is wrong with discovery in a cluster, since when, whom it affects, and on what evidence. The cluster
+ * page and the command line only present the result.
+ *
+ * <p>{@link #diagnose} is a pure function of what a node knows. It states facts: a time is that of
+ * the fault or is left out. The module for calls adds its own entries.
+ */
+public final class Diagnoser {
+
+    /**
+     * The order of a diagnosis. A failed join comes first, because it explains why services are missing. An unknown name
+     * follows the outages of known services, because a gateway may have taken it from a request. The order depends on no
+     * rate, so it is steady while the problems last.
+     */
+    public static final Comparator<Problem> ORDER = Comparator.comparing(Problem::ended)
+            .thenComparing(it -> it.kind() != ProblemKind.NOT_JOINED)
+            .thenComparing(it -> !isOutage(it))
+            .thenComparing(it -> !it.affectsCalls())
+            .thenComparingInt(it -> isOutage(it) ? -1 : it.kind().ordinal())
+            .thenComparing(Problem::service, String.CASE_INSENSITIVE_ORDER);
+
+    /** A fault counts as news for this time. Afterwards, a crashed instance is no problem. */
+    private static final Duration RECENT = Duration.ofMinutes(15);
+
+    /** A member that replies again within this time has only had a pause. */
+    private static final Duration LONG_SILENCE = Duration.ofSeconds(10);
+
+    /** Views that agree again within this time have only waited for a synchronization. */
+    private static final Duration LONG_DISAGREEMENT = Duration.ofSeconds(30);
+
+    /**
+     * This many crashes, each of a process that started after the previous one, are a crash loop.
+     */
+    private static final int CRASH_LOOP = 3;
+
+    private static final Set<InstanceState> PLANNED = Set.of(InstanceState.STARTING, InstanceState.OUT_OF_SERVICE);
+
+    private final List<Member> members;
+    private final Catalog catalog;
+    private final Observations seen;
+    private final Router router = Router.create().withoutRecordingLookups();
+    private final Map<String, List<TerminatedInstance>> terminated;
+    private final Set<String> services = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+    /**
+     * An instance that should be running and healthy.
+     *
+     * @param what the end of a sentence about it
+     */
+    record Loss(Instance instance, String what, @Nullable Instant since) {}
+
+    private Diagnoser(List<Member> members, Catalog catalog, Observations seen) {
+        this.members = members;
+        this.catalog = catalog;
+        this.seen = seen;
+        terminated = byName(seen.terminated().stream(), it -> it.instance().service());
+        services.addAll(catalog.services());
+        services.addAll(terminated.keySet());
+    }
+
+    /**
+     * Returns the problems of the cluster, in the {@link #ORDER}.
+     *
+     * @param members all members, this node first
+     * @param failure why this node does not work, or null if it does
+     * @param isUnreached whether the probes of other members do not arrive at this node
+     * @param notJoined why this node has never joined, or null if that is no problem
+     */
+    public static List<Problem> diagnose(
+            List<Member> members,
+            Catalog catalog,
+            Observations seen,
+            @Nullable String failure,
+            boolean isUnreached,
+            @Nullable Problem notJoined) {
+        Diagnoser diagnoser = new Diagnoser(members, catalog, seen);
+        List<Problem> all = new ArrayList<>();
+        diagnoser
+                .thisNode(failure, isUnreached)
+                .or(() -> Optional.ofNullable(notJoined))
+                .ifPresent(all::add);
+        all.addAll(diagnoser.ofCatalog());
+        diagnoser.disagreement().ifPresent(all::add);
+        return all.stream().sorted(ORDER).toList();
+    }
+
+    /** Tells an outage from a note, such as one about an unknown name, or about a crash that other instances absorb. */
+    public static boolean isOutage(Problem it) {
+        return it.kind() != ProblemKind.MISSING_SERVICE
+                && (it.affectsCalls() || it.kind().isAboutCalls());
+    }
+
+    private Optional<Problem> thisNode(@Nullable String failure, boolean isUnreached) {
+        if (failure != null) {
+            return Optional.of(CatalogWording.failed(self(), failure));
+        }
+        // A few failed probes of one frozen member isolate a node of a small cluster for a moment.
+        Instant isolated = seen.isolatedSince();
+        if (isolated != null && isolated.plus(LONG_SILENCE).isBefore(seen.now())) {
+            return Optional.of(CatalogWording.isolated(self(), isolated));
+        }
+        return isUnreached ? Optional.of(CatalogWording.unreached(self())) : Optional.empty();
+    }
+
+    private String self() {
+        return members.get(0).id().address().toString();
+    }
+
+    private List<Problem> ofCatalog() {
+        Map<String, Problem> unavailable = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        List<Problem> all = new ArrayList<>();
+        for (Problem it : CatalogProblems.of(catalog, members)) {
+            if (it.kind() == LAST_RESORT) {
+                unavailable.put(it.subject(), it.about(it.subject(), unhealthySince(it.subject())));
+            } else {
+                all.add(it);
+            }
+        }
+        Map<String, List<Loss>> losses = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (String service : services) {
+            losses.put(service, lossesOf(service));
+            unavailable(service).ifPresent(it -> unavailable.put(service, it));
+        }
+        zones(losses).forEach(all::add);
+        losses.forEach((service, lost) -> {
+            crashLoop(service).ifPresent(all::add);
+            if (!lost.isEmpty() && !unavailable.containsKey(service)) {
+                all.add(lost(service, lost));
+            }
+        });
+        addMissing(unavailable);
+        all.addAll(unavailable.values());
+        return all;
+    }
+
+    /**
+     * Says who calls the services of which the members' load balancers find no instance. A service that is known but
+     * unavailable keeps its own entry.
+     */
+    private void addMissing(Map<String, Problem> unavailable) {
+        record Miss(String caller, String service) {}
+        Stream<Miss> misses = members.stream()
+                .filter(it -> it.status().isLive())
+                .flatMap(member -> member.problems().stream()
+                        .filter(it -> it.kind() == ProblemKind.MISSING_SERVICE)
+                        .map(it -> new Miss(
+                                member.firstInstance().map(Instance::service).orElse(member.name()), it.detail())));
+        byName(misses, Miss::service).forEach((service, all) -> {
+            List<String> callers =
+                    List.copyOf(byName(all.stream(), Miss::caller).keySet());
+            if (unavailable.containsKey(service)) {
+                unavailable.compute(
+                        service, (name, it) -> CatalogWording.withCallers(Objects.requireNonNull(it), callers));
+            } else if (!services.contains(service) && catalog.all(service).isEmpty()) {
+                unavailable.put(service, CatalogWording.missing(service, callers, services));
+            }
+        });
+    }
+
+    private @Nullable Instant unhealthySince(String service) {
+        return seen.unhealthySince().get(service.toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns a problem if a service has no instance to call, or only silent ones. */
+    private Optional<Problem> unavailable(String service) {
+        List<CatalogEntry> entries = catalog.all(service);
+        if (isHealthy(entries)) {
+            return Optional.empty();
+        }
+        return router.select(catalog, service).entries().stream()
+                        .allMatch(it -> it.state() == InstanceState.UNREACHABLE)
+                ? Optional.of(noInstance(service, entries).about(service, unhealthySince(service)))
+                : Optional.empty();
+    }
+
+    /** A planned stop or start is no alarm in itself. It becomes one if counted calls fail. */
+    private Problem noInstance(String service, List<CatalogEntry> entries) {
+        if (entries.isEmpty()) {
+            List<TerminatedInstance> ended = terminated.getOrDefault(service, List.of());
+            TerminatedInstance last = ended.isEmpty() ? null : ended.get(ended.size() - 1);
+            boolean isAlarm = last != null && (last.isCrash() || last.cause() == Cause.UNKNOWN) && isRecent(last.at());
+            return CatalogWording.noInstance(service, last, isAlarm);
+        }
+        boolean isPlanned = entries.stream().allMatch(it -> PLANNED.contains(it.state()) || it.isDraining());
+        return CatalogWording.noHealthyInstance(service, entries, !isPlanned);
+    }
+
+    private boolean isRecent(Instant time) {
+        return time.plus(RECENT).isAfter(seen.now());
+    }
+
+    private List<Loss> lossesOf(String service) {
+        List<CatalogEntry> entries = catalog.all(service);
+        List<Loss> lost = new ArrayList<>();
+        for (CatalogEntry it : entries) {
+            Status status = seen.statuses().getOrDefault(it.node().address(), Status.NONE);
+            Instant since = status.since();
+            if (it.state() == InstanceState.DOWN) {
+                lost.add(new Loss(
+                        it.instance(),
+                        CatalogWording.fate(it),
+                        status.instances().get(it.instance().key())));
+            } else if (it.state().mayHaveStopped()
+                    && (!it.isRegistered()
+                            || since != null && since.plus(LONG_SILENCE).isBefore(seen.now()))) {
+                lost.add(new Loss(it.instance(), CatalogWording.fate(it), since));
+            }
+        }
+        unreplacedCrashes(service).forEach(it -> lost.add(new Loss(it.instance(), CatalogWording.fate(it), it.at())));
+        return lost;
+    }
+
+    /**
+     * Each process that has started after a crash replaces one crashed instance, once it is
+     * healthy. If it crashes too, only its own crash remains.
+     */
+    private List<TerminatedInstance> unreplacedCrashes(String service) {
+        List<CatalogEntry> entries = catalog.all(service);
+        List<TerminatedInstance> dead = TerminatedInstance.dead(terminated.getOrDefault(service, List.of()), entries);
+        List<TerminatedInstance> crashes = new ArrayList<>(
+                dead.stream().filter(TerminatedInstance::isCrash).toList());
+        Stream.concat(
+                        entries.stream().filter(it -> isHealthy(List.of(it))).map(CatalogEntry::node),
+                        dead.stream().map(TerminatedInstance::node))
+                .map(NodeId::started)
+                .sorted()
+                .forEach(start -> crashes.stream()
+                        .filter(it -> it.at().isBefore(start))
+                        .reduce((earlier, later) -> later)
+                        .ifPresent(crashes::remove));
+        return crashes.stream().filter(it -> isRecent(it.at())).toList();
+    }
+
+    /**
+     * Returns a problem if the replacements of a crashed instance keep crashing, wherever they
+     * start.
+     */
+    private Optional<Problem> crashLoop(String service) {
+        List<Instant> times = new ArrayList<>();
+        TerminatedInstance last = null;
+        for (TerminatedInstance it : seen.crashes()) {
+            boolean isSuccessor = last == null
+                    || it.node().started().isAfter(last.at())
+                    || it.node().address().equals(last.node().address())
+                            && !it.node().equals(last.node());
+            if (it.instance().service().equalsIgnoreCase(service) && isRecent(it.at()) && isSuccessor) {
+                times.add(it.at());
+                last = it;
+            }
+        }
+        if (times.size() < CRASH_LOOP) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                CatalogWording.crashLoop(service, times.size(), RECENT).about(service, times.get(0)));
+    }
+
+    private Problem lost(String service, List<Loss> lost) {
+        List<CatalogEntry> called = router.select(catalog, service).entries();
+        return CatalogWording.lost(service, lost, called, isSevere(lost, catalog.all(service)))
+                .about(service, earliest(lost));
+    }
+
+    private static @Nullable Instant earliest(List<Loss> lost) {
+        return lost.stream().anyMatch(it -> it.since == null)
+                ? null
+                : lost.stream()
+                        .map(Loss::since)
+                        .filter(Objects::nonNull)
+                        .min(Comparator.naturalOrder())
+                        .orElse(null);
+    }
+
+    /** Returns whether half of some instances, and at least two, are lost and not yet replaced. */
+    private static boolean isSevere(List<Loss> lost, List<CatalogEntry> entries) {
+        Instant since = Objects.requireNonNullElse(earliest(lost), Instant.MAX);
+        List<CatalogEntry> healthy =
+                entries.stream().filter(it -> isHealthy(List.of(it))).toList();
+        long missing = lost.size()
+                - healthy.stream()
+                        .filter(it -> it.node().started().isAfter(since))
+                        .count();
+        return missing >= Math.max(2, healthy.size());
+    }
+
+    /** Returns a problem for each zone that has lost half of its instances, in several services. */
+    private Stream<Problem> zones(Map<String, List<Loss>> losses) {
+        Map<String, List<Loss>> byZone =
+                byName(losses.values().stream().flatMap(List::stream), it -> zoneOf(it.instance));
+        byZone.remove("");
+        return byZone.entrySet().stream().flatMap(it -> zone(it.getKey(), it.getValue()).stream());
+    }
+
+    private Optional<Problem> zone(String zone, List<Loss> lost) {
+        List<CatalogEntry> entries = services.stream()
+                .flatMap(it -> catalog.all(it).stream())
+                .filter(it -> zoneOf(it.instance()).equalsIgnoreCase(zone))
+                .toList();
+        List<String> names =
+                lost.stream().map(it -> it.instance.service()).distinct().toList();
+        return names.size() > 1 && isSevere(lost, entries)
+                ? Optional.of(CatalogWording.lostZone(zone, lost.size(), names).about(names, earliest(lost)))
+                : Optional.empty();
+    }
+
+    private static String zoneOf(Instance instance) {
+        return instance.metadata().getOrDefault(NodeMetadata.ZONE, "");
+    }
+
+    private Optional<Problem> disagreement() {
+        Instant limit = seen.now().minus(LONG_DISAGREEMENT);
+        List<String> names = members.stream()
+                .filter(it -> it.status().isLive())
+                .filter(it -> seen.disagreeing()
+                        .getOrDefault(it.id().address(), Instant.MAX)
+                        .isBefore(limit))
+                .map(Member::name)
+                .toList();
+        return names.isEmpty() ? Optional.empty() : Optional.of(CatalogWording.disagreement(names));
+    }
+}

@@ -1,0 +1,91 @@
+package io.gossipdiscovery.integration;
+
+import static io.gossipdiscovery.integration.Callers.SERVICE;
+import static io.gossipdiscovery.integration.Http.LIMIT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.report.problems.MissingServiceTracker;
+import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.ProblemKind;
+import io.gossipdiscovery.spring.node.GossipNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each client and gateway tells the cluster about a call that found no instance. */
+class MissingServiceTest {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "spring.cloud.loadbalancer.retry.enabled=false",
+                "spring.cloud.loadbalancer.retry.enabled=true",
+                Applications.LOAD_BALANCER
+            })
+    void anotherNodeNamesACalledServiceUntilItJoins(String mode) {
+        try (RunningNode observer = RunningNode.start(NodeConfig.local().cluster("test-" + UUID.randomUUID()));
+                Callers callers = new Callers(
+                        mode,
+                        "gossip.discovery.cluster=" + observer.cluster(),
+                        "gossip.discovery.seeds=" + observer.self().address())) {
+            // A node announces only every few seconds, so each client is checked at its own node.
+            assertEachCallerRecords(callers, Found.NOWHERE);
+            awaitReported(observer, "servlet calls " + SERVICE, "reactive calls " + SERVICE);
+
+            observer.register(Instance.of(SERVICE, SERVICE, "127.0.0.1", 1));
+            awaitReported(observer);
+        }
+    }
+
+    @Test
+    void aServiceOfAnotherDiscoveryClientIsNotAnnounced() throws IOException {
+        try (Backend backend = Backend.plain();
+                Callers callers =
+                        new Callers("spring.cloud.discovery.client.simple.instances.store[0].uri=http://127.0.0.1:"
+                                + backend.port())) {
+            assertEachCallerRecords(callers, Found.IN_OTHER_REGISTRY);
+
+            assertThat(callers.nodes())
+                    .allSatisfy(node -> assertThat(((RunningNode) node)
+                                    .diagnostics()
+                                    .missingServices()
+                                    .toAnnounce(node.catalog(), Instant.now()))
+                            .isEmpty());
+        }
+    }
+
+    private static void assertEachCallerRecords(Callers callers, Found expected) {
+        assertThat(callers.byName).isNotEmpty();
+        callers.byName.forEach((name, caller) -> {
+            RunningNode node =
+                    (RunningNode) caller.application().getBean(GossipNode.class).discovery();
+            MissingServiceTracker missing = node.diagnostics().missingServices();
+            missing.add(SERVICE, Found.BY_GOSSIP, Instant.now()); // forgets the previous caller
+
+            assertThat(caller.succeeds("http", "GET", "")).as(name).isEqualTo(expected != Found.NOWHERE);
+
+            await(name)
+                    .atMost(LIMIT)
+                    .pollDelay(Duration.ZERO)
+                    .untilAsserted(() -> assertThat(missing.list(Instant.now()))
+                            .map(it -> it.service() + " " + it.found())
+                            .containsExactly(SERVICE + " " + expected));
+        });
+    }
+
+    /** Waits until the diagnosis has exactly these calls to missing services, each as "shop calls stock". */
+    static void awaitReported(RunningNode observer, String... calls) {
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(observer.diagnostics().diagnose().problems().stream()
+                                .filter(it -> it.kind() == ProblemKind.MISSING_SERVICE)
+                                .flatMap(it -> it.affected().stream().map(caller -> caller + " calls " + it.subject())))
+                        .containsExactlyInAnyOrder(calls));
+    }
+}
