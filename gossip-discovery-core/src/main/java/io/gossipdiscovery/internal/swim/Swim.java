@@ -192,6 +192,7 @@ public final class Swim {
             sync.memberChanged(change);
             joiner.memberChanged(change); // schedule attempts to find lost peers again
             applicationMessages.memberChanged(change); // update the recipients of events
+            propagation.memberChanged(change); // update who has to confirm our metadata
             MemberSnapshot before = change.before();
             MemberSnapshot after = change.after();
             if (!Objects.equals(before, after)) {

@@ -30,6 +30,7 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.Visibility;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -76,6 +77,7 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
     private final ProblemMonitor problems;
     private final MemberDecoder decoder;
     private final Swim swim;
+    private final List<Visibility> visibilities = new ArrayList<>();
     private final Queue<Sent> sent = new ArrayDeque<>();
     private final Queue<PortCheckScheduler.InstanceCheck> checks = new ArrayDeque<>();
     private final PacketReader reader = new PacketReader(CONFIG.cluster());
@@ -99,7 +101,13 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
         self = id(number);
         history = new History(self, () -> Instant.EPOCH.plusNanos(now), () -> 0, it -> {});
         problems = new ProblemMonitor(state, history, any -> Optional.empty(), () -> {}, names -> {});
-        decoder = new MemberDecoder(self.address(), List.<SwimListener>of(state, history)::forEach);
+        SwimListener waits = new SwimListener() {
+            @Override
+            public void visibilityWaitEnded(long waitId, Visibility visibility) {
+                visibilities.add(visibility);
+            }
+        };
+        decoder = new MemberDecoder(self.address(), List.<SwimListener>of(state, history, waits)::forEach);
         swim = new Swim(self, CONFIG, WireVersions.CURRENT, RecordCodec.HINTS, new Random(number), this, decoder);
         handle(() -> swim.start(now, List.of()));
     }
@@ -144,6 +152,17 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
     Cost join(int repeats) {
         Cost cost = measure(repeats, () -> addPeer(new Message.Gossip()));
         assertThat(swim.peers()).isEqualTo(peers);
+        return cost;
+    }
+
+    /** Measures a wait until all peers have confirmed this node's metadata, as at each start and shutdown. */
+    Cost waitUntilVisible(int repeats) {
+        visibilities.clear();
+        Cost cost = measure(repeats, () -> {
+            handle(() -> swim.awaitVisible(now, 1, 1, Duration.ofMinutes(1).toNanos()));
+            run(Duration.ofSeconds(5));
+        });
+        assertThat(visibilities).hasSize(repeats).containsOnly(new Visibility(peers, peers));
         return cost;
     }
 

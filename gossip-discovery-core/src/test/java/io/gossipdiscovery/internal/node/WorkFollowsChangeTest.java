@@ -57,6 +57,22 @@ class WorkFollowsChangeTest {
         assertThat(large / small).as("ratio of allocated bytes").isLessThanOrEqualTo(5);
     }
 
+    /** Both nodes get the same number of replies in total. A recount would not allocate, so the thread's CPU time counts too. */
+    @Test
+    void waitingUntilAllHaveSeenAChangeCostsTheSameForEachMember() {
+        MeasuredNode small = MeasuredNode.among(250, 1);
+        MeasuredNode large = MeasuredNode.among(5000, 1);
+        small.waitUntilVisible(40);
+
+        MeasuredNode.Cost few = small.waitUntilVisible(40);
+        MeasuredNode.Cost many = large.waitUntilVisible(2);
+
+        System.out.printf("A wait costs %s with 250 members, and %s with 5,000%n", few, many);
+        assertThat(many.packets()).isLessThan(1.1 * 20 * few.packets());
+        assertThat(many.allocatedBytes()).isLessThan(1.2 * 20 * few.allocatedBytes());
+        assertThat(many.cpuMicros()).isLessThan(4 * 20 * few.cpuMicros());
+    }
+
     /**
      * Compares a node with one among 20 members. The two alternate, and the median counts, because
      * the compiler removes allocations while the test runs.

@@ -2,6 +2,7 @@ package io.gossipdiscovery.internal.swim.gossip;
 
 import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 
+import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.Membership;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
@@ -14,10 +15,14 @@ import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Visibility;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +67,15 @@ public final class PropagationTracker {
     private final MemberList members;
     private final PacketSender sender;
     private final List<Wait> waits = new ArrayList<>();
-    private final Map<NodeId, Receiver> receivers = new HashMap<>();
+
+    /** The other live members, while a wait is running. */
+    private final Map<NodeId, Receiver> receivers = new LinkedHashMap<>();
+
+    /** How many of the {@link #receivers} have confirmed each version, so that no reply needs a recount. */
+    private final NavigableMap<Long, Integer> countByVersion = new TreeMap<>();
+
+    /** The receivers that may still lack a needed version, in the order in which they are pinged. */
+    private final Set<Receiver> unconfirmed = new LinkedHashSet<>();
 
     /**
      * The id that this node had when members confirmed its metadata. If this node takes a new id,
@@ -88,12 +101,14 @@ public final class PropagationTracker {
      */
     public void await(long waitId, double fraction, long timeoutNanos) {
         Wait wait = new Wait(waitId, fraction, membership.localMember().latestVersion());
+        members.live().forEach(this::add);
         Visibility visibility = visibility(wait);
         boolean mustWait = !membership.localMember().isLeaving()
                 && waits.size() < MAX_WAITS
                 && timeoutNanos > 0
                 && !visibility.reaches(fraction);
         if (!mustWait) {
+            clearIfIdle();
             context.listeners().notify(l -> l.visibilityWaitEnded(waitId, visibility));
             return;
         }
@@ -110,6 +125,22 @@ public final class PropagationTracker {
      */
     public void stop() {
         List.copyOf(waits).forEach(this::end);
+    }
+
+    public void memberChanged(MemberChange change) {
+        if (waits.isEmpty() || change.member() == members.self() || !change.isArrivalOrDeparture()) {
+            return;
+        }
+        Receiver gone = change.before() == null
+                ? null
+                : receivers.remove(change.before().id());
+        if (gone != null) {
+            unconfirmed.remove(gone);
+            count(gone, -1);
+        }
+        if (members.getLive(change.member().id()) == change.member()) {
+            add(change.member());
+        }
     }
 
     /** Learns from a packet which version of this node's metadata its sender has. */
@@ -142,14 +173,14 @@ public final class PropagationTracker {
 
     /** Records that a member has this version of this node's metadata. */
     private void versionReceived(NodeId member, long version) {
-        if (waits.isEmpty()
-                || members.getLive(member) == null
-                || version > members.self().metadataVersion()) {
-            return;
-        }
-        Receiver receiver = receiver(member);
-        if (version > receiver.version) {
+        clearAfterNewGeneration();
+        Receiver receiver = receivers.get(member);
+        if (receiver != null
+                && version > receiver.version
+                && version <= members.self().metadataVersion()) {
+            count(receiver, -1);
             receiver.version = version;
+            count(receiver, 1);
             endCompletedWaits();
         }
     }
@@ -164,36 +195,36 @@ public final class PropagationTracker {
             return;
         }
         startRoundIn(ROUND_NANOS);
-        // Choose the version of this node's metadata that members must confirm. Cap it at the last
-        // published version, because no member can have an update that the rate limit still delays.
-        long version = Math.min(
-                waits.stream().mapToLong(Wait::neededVersion).max().orElse(0),
-                members.self().metadataVersion());
-        int share = members.live().size() / ROUNDS_FOR_ALL;
-        members.live().stream()
-                .filter(member -> receiver(member.id()).version < version)
-                .filter(this::isPingDue)
-                .sorted(Comparator.comparingInt(member -> receiver(member.id()).pings))
-                .limit(Math.max(MIN_PINGS, Math.min(share, MAX_PINGS)))
-                .forEach(this::ask);
+        long needed = waits.stream().mapToLong(it -> it.version).max().orElse(0);
+        // No member can have a version that the rate limit still delays.
+        long published = Math.min(needed, members.self().metadataVersion());
+        int batch = Math.max(MIN_PINGS, Math.min(receivers.size() / ROUNDS_FOR_ALL, MAX_PINGS));
+        List<Receiver> next = new ArrayList<>();
+        for (Iterator<Receiver> all = unconfirmed.iterator(); all.hasNext() && next.size() < batch; ) {
+            Receiver receiver = all.next();
+            all.remove();
+            if (receiver.version < needed) {
+                next.add(receiver);
+            }
+        }
+        unconfirmed.addAll(next);
+        next.stream().filter(it -> it.version < published && isPingDue(it)).forEach(this::ask);
     }
 
-    private void ask(TrackedMember member) {
-        Receiver receiver = receiver(member.id());
+    private void ask(Receiver receiver) {
         // Metadata that is too large for UDP is not mentioned in the first ping. Otherwise, all
         // members would fetch it from this node at once, instead of getting it from each other.
         // Later pings carry its version number, which makes the member fetch it.
         boolean isSmall = members.self().metadataBytes() <= sender.udpRoom();
-        sender.pingWithoutProbe(member, receiver.pings > 0 || isSmall);
+        sender.pingWithoutProbe(receiver.member, receiver.pings > 0 || isSmall);
         receiver.pings++;
         receiver.askedNanos = context.now();
     }
 
-    private boolean isPingDue(TrackedMember member) {
-        Receiver receiver = receiver(member.id());
+    private boolean isPingDue(Receiver receiver) {
         int backoff = Math.min(Math.max(0, receiver.pings - PROMPT_PINGS), MAX_BACKOFF);
         long pauseNanos = context.config().nanos(PROBE_TIMEOUT) / 2 << backoff;
-        return context.now() - receiver.askedNanos >= sender.roundTrips().timeoutNanos(member, pauseNanos);
+        return context.now() - receiver.askedNanos >= sender.roundTrips().timeoutNanos(receiver.member, pauseNanos);
     }
 
     private void endCompletedWaits() {
@@ -208,33 +239,52 @@ public final class PropagationTracker {
         wait.timeout.cancel();
         Visibility visibility = visibility(wait);
         waits.remove(wait);
-        if (waits.isEmpty()) {
-            round.cancel();
-            receivers.clear();
-        }
+        clearIfIdle();
         context.listeners().notify(l -> l.visibilityWaitEnded(wait.id, visibility));
     }
 
     private Visibility visibility(Wait wait) {
         clearAfterNewGeneration();
         int seen = 0;
-        for (TrackedMember member : members.live()) {
-            Receiver receiver = receivers.get(member.id());
-            seen += receiver != null && receiver.version >= wait.neededVersion() ? 1 : 0;
+        for (int count : countByVersion.tailMap(wait.neededVersion()).values()) {
+            seen += count;
         }
-        return new Visibility(seen, members.live().size());
+        return new Visibility(seen, receivers.size());
+    }
+
+    private void add(TrackedMember member) {
+        Receiver receiver = receivers.get(member.id());
+        if (receiver == null) {
+            receiver = new Receiver(member);
+            receivers.put(member.id(), receiver);
+            count(receiver, 1);
+        }
+        unconfirmed.add(receiver);
+    }
+
+    private void count(Receiver receiver, int difference) {
+        countByVersion.merge(receiver.version, difference, (a, b) -> a + b == 0 ? null : a + b);
     }
 
     private void clearAfterNewGeneration() {
         if (!members.self().id().equals(owner)) {
             owner = members.self().id();
-            receivers.clear();
+            clear();
+            members.live().forEach(this::add);
         }
     }
 
-    private Receiver receiver(NodeId member) {
-        clearAfterNewGeneration();
-        return receivers.computeIfAbsent(member, unknown -> new Receiver());
+    private void clearIfIdle() {
+        if (waits.isEmpty()) {
+            round.cancel();
+            clear();
+        }
+    }
+
+    private void clear() {
+        receivers.clear();
+        countByVersion.clear();
+        unconfirmed.clear();
     }
 
     private final class Wait {
@@ -264,8 +314,13 @@ public final class PropagationTracker {
      * One member's progress: which metadata version it has confirmed, and how often it was asked.
      */
     private static final class Receiver {
+        private final TrackedMember member;
         private long version;
         private int pings;
         private long askedNanos = Timers.NEVER;
+
+        private Receiver(TrackedMember member) {
+            this.member = member;
+        }
     }
 }
