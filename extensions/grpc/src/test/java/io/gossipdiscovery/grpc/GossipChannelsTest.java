@@ -5,12 +5,15 @@ import static io.gossipdiscovery.grpc.Names.awaitTurns;
 import static io.gossipdiscovery.grpc.Names.awaitUnavailable;
 import static io.gossipdiscovery.grpc.Names.calls;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.grpc.internal.SteadyPolicyProvider;
+import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.Setting;
 import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.calls.CallGraph;
 import io.gossipdiscovery.model.Instance;
@@ -405,6 +408,29 @@ class GossipChannelsTest {
         String target = "127.0.0.1:" + server("a").getPort();
 
         awaitTurns(build(Grpc.newChannelBuilder(target, PLAIN)), "a");
+    }
+
+    @Test
+    void theNodeProbesAServerThatLeavesACallUnanswered() throws IOException {
+        register("a", new ServerInterceptor() {
+            @Override
+            public <Q, A> ServerCall.Listener<Q> interceptCall(
+                    ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+                return new ServerCall.Listener<>() {};
+            }
+        });
+        int grpcPort = node.catalog().all("orders").get(0).instance().port();
+        node.register(Instance.of("orders", "a", "127.0.0.1", 1).withMetadata(MetadataKeys.GRPC_PORT, "" + grpcPort));
+        // By itself, this node probes only once a minute.
+        GossipDiscovery caller = node(
+                CONFIG.seeds(node.self().address().toString()).with(Setting.PROBE_INTERVAL, Duration.ofMinutes(1)));
+        ManagedChannel channel = build(GossipChannels.newBuilder(caller, ORDERS, PLAIN));
+
+        await().until(() -> {
+            assertThatExceptionOfType(StatusRuntimeException.class)
+                    .isThrownBy(() -> Names.call(channel, Duration.ofMillis(300)));
+            return caller.diagnostics().counters().get("probes.answered") >= 3;
+        });
     }
 
     private GossipDiscovery node(NodeConfig config) {

@@ -2,6 +2,7 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
+import io.gossipdiscovery.internal.catalog.UnansweredCalls;
 import io.gossipdiscovery.internal.node.supervisor.ProtocolRuntime;
 import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,6 +36,7 @@ public final class NodeView implements SwimListener, CatalogDriver.Host {
     private final Supplier<ProtocolRuntime> runtime;
     private final Watchers watchers;
     private final CatalogDriver driver = new CatalogDriver(this);
+    private final UnansweredCalls unansweredCalls = new UnansweredCalls(this::sweepIn);
     private final AtomicBoolean isNotifying = new AtomicBoolean();
     private final AtomicLong changes = new AtomicLong();
     private volatile NodeId self;
@@ -128,6 +131,21 @@ public final class NodeView implements SwimListener, CatalogDriver.Host {
      */
     void startChecksSoon() {
         runtime.get().command((swim, now) -> driver.requestRun());
+    }
+
+    UnansweredCalls unansweredCalls() {
+        return unansweredCalls;
+    }
+
+    private void sweepIn(long nanos) {
+        ProtocolRuntime current = runtime.get();
+        Runnable sweep = () -> current.command((swim, now) ->
+                unansweredCalls.sweep(catalog(), members -> swim.probeOnDemand(now, members), System.nanoTime()));
+        try {
+            current.eventLoop().schedule(sweep, nanos, TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException e) {
+            // The node is closed or restarts, which must not fail the application's call.
+        }
     }
 
     @Override

@@ -34,6 +34,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -257,6 +258,12 @@ public final class Swim {
     public void checkNow(long nowNanos, Address address) {
         setTime(nowNanos);
         failureDetector.checkNow(address);
+    }
+
+    /** Probes a few of the members whose instances leave calls unanswered, and returns those that have to wait. */
+    public Set<Address> probeOnDemand(long nowNanos, Set<Address> silent) {
+        setTime(nowNanos);
+        return failureDetector.probeOnDemand(silent);
     }
 
     /** Tells a live member that this node could not connect to one of its instances. */

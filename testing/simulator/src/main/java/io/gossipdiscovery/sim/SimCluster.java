@@ -1,5 +1,6 @@
 package io.gossipdiscovery.sim;
 
+import io.gossipdiscovery.internal.catalog.UnansweredCalls;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -176,6 +177,15 @@ public final class SimCluster {
     public void setSeeds(int node, int... seeds) {
         List<Address> addresses = IntStream.of(seeds).mapToObj(SimAddresses::of).toList();
         command(node, "change its seeds", (it, now) -> it.setSeeds(now, addresses));
+    }
+
+    /** Lets a node probe the members that leave its calls unanswered. The calls use the time of {@link #now}. */
+    public void sweep(int node, UnansweredCalls calls) {
+        command(
+                node,
+                "probe on demand",
+                (it, now) ->
+                        calls.sweep(node(node).catalog(), silent -> it.probeOnDemand(now, silent), now().toNanos()));
     }
 
     /** Lets a node check another one now. */

@@ -137,6 +137,10 @@ public final class SimNode implements Host {
         return protocol.viewHash();
     }
 
+    public boolean isIsolated() {
+        return protocol.isIsolated();
+    }
+
     public int localHealth() {
         return protocol.localHealth();
     }

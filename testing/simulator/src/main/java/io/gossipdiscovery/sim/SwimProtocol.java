@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -127,6 +128,10 @@ public class SwimProtocol {
         swim.tcpChanged(nowNanos, to, TcpOutcome.LIFELINE_BROKEN);
     }
 
+    public Set<Address> probeOnDemand(long nowNanos, Set<Address> silent) {
+        return swim.probeOnDemand(nowNanos, silent);
+    }
+
     public void checkNow(long nowNanos, Address member) {
         swim.checkNow(nowNanos, member);
     }
@@ -182,6 +187,10 @@ public class SwimProtocol {
 
     public boolean hasViewOfPeer() {
         return swim.hasViewOfPeer();
+    }
+
+    public boolean isIsolated() {
+        return swim.isIsolated();
     }
 
     public int localHealth() {

@@ -154,7 +154,12 @@ final class GossipPolicy extends LoadBalancer {
         } else if (best != null && ready.stream().anyMatch(it -> it.priority() == best.priority())) {
             helper.updateBalancingState(
                     ConnectivityState.READY,
-                    new GossipSubchannelPicker(unaryCalls, streams, helper.getAuthority(), nanoClock));
+                    new GossipSubchannelPicker(
+                            unaryCalls,
+                            streams,
+                            service(),
+                            watchedBy == null ? null : watchedBy.diagnostics().unansweredCalls(),
+                            nanoClock));
         } else {
             helper.updateBalancingState(ConnectivityState.CONNECTING, new FixedResultPicker(PickResult.withNoResult()));
         }
@@ -199,6 +204,11 @@ final class GossipPolicy extends LoadBalancer {
             this.policy = Objects.requireNonNull(
                             LoadBalancerRegistry.getDefaultRegistry().getProvider("round_robin"))
                     .newLoadBalancer(this);
+        }
+
+        /** Returns the address by which the node knows this server. */
+        Target instance() {
+            return Objects.requireNonNullElse(group.getAttributes().get(ResolvedInstances.INSTANCE), target);
         }
 
         PickResult pick(PickSubchannelArgs args) {

@@ -19,6 +19,11 @@ import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Probes one member after the other, one in each interval (SWIM 3.1).
@@ -54,6 +59,9 @@ public final class FailureDetector {
 
     /** Average number of nodes that probe a suspect one last time before declaring it dead. */
     private static final int FINAL_PROBERS = 32;
+
+    /** The number of probes that one call of {@link #probeOnDemand} starts. Further members wait for the next call. */
+    private static final int PROBES_ON_DEMAND = 3;
 
     private final SwimContext context;
     private final Membership membership;
@@ -266,7 +274,7 @@ public final class FailureDetector {
         }
     }
 
-    /** Probes a member now, for example because a call to it failed. */
+    /** Probes a member now. For this node's own address, it asks some peers to do so. */
     public void checkNow(Address address) {
         TrackedMember member = members.get(address);
         if (member == members.self()) {
@@ -274,6 +282,27 @@ public final class FailureDetector {
         } else if (member != null && member.isLive()) {
             prober.probe(member);
         }
+    }
+
+    /**
+     * Probes a few of the members whose instances leave calls unanswered, and returns those that have to wait. The
+     * members that have not answered a probe for the longest time go first. Instances that are merely slow keep answering
+     * probes, so they do not delay the probe of one that was fast until it froze.
+     */
+    public Set<Address> probeOnDemand(Set<Address> silent) {
+        List<TrackedMember> due = silent.stream()
+                .map(members::get)
+                .filter(it -> it != null
+                        && it != members.self()
+                        && it.status() == MemberStatus.ALIVE
+                        && !prober.isProbing(it))
+                .sorted(Comparator.comparingLong(it -> it.contact().answeredNanos))
+                .toList();
+        due.stream().limit(PROBES_ON_DEMAND).forEach(it -> prober.probe(it, true));
+        return due.stream()
+                .skip(PROBES_ON_DEMAND)
+                .map(TrackedMember::address)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** Records a pause of this process, which lengthens probe timeouts for a while. */

@@ -65,9 +65,8 @@ final class IsolationDetector {
     }
 
     /**
-     * Records a failed probe of a member that has never answered this node. Such a member may come
-     * from a false rumor and not exist at all, so the failure is only weak evidence that this node
-     * is cut off.
+     * Records a failure that is only weak evidence that this node is cut off. Either the member was probed because it
+     * was silent, or it has never answered this node, and may come from a false rumor.
      */
     void inconclusiveProbeFailed() {
         inconclusiveProbes++;

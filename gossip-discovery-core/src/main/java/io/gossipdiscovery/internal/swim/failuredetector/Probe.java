@@ -38,6 +38,9 @@ final class Probe {
 
     int attempts;
 
+    /** Whether only an unanswered call has caused this probe, so that its target is no random sample of the members. */
+    boolean isOnDemand;
+
     /** Fires when the current ping attempt times out. The probe then tries again or fails. */
     final Timer timer = new Timer();
 

@@ -98,12 +98,24 @@ final class Prober {
 
     /** Probes a member now, unless a probe of this member is running. */
     void probe(TrackedMember member) {
-        if (!membership.localMember().isLeaving() && !byTarget.containsKey(member.id())) {
+        probe(member, false);
+    }
+
+    void probe(TrackedMember member, boolean isOnDemand) {
+        Probe running = byTarget.get(member.id());
+        if (running != null) {
+            running.isOnDemand &= isOnDemand;
+        } else if (!membership.localMember().isLeaving()) {
             Probe probe = new Probe(member, context.random().nextLong(), context.now());
+            probe.isOnDemand = isOnDemand;
             bySequence.put(probe.sequence, probe);
             byTarget.put(probe.target, probe);
             nextAttempt(probe);
         }
+    }
+
+    boolean isProbing(TrackedMember member) {
+        return byTarget.containsKey(member.id());
     }
 
     /** Probes a member by UDP and TCP at once, so that a refused connection reveals a crash. */
@@ -122,6 +134,12 @@ final class Prober {
             return;
         }
         if (probe.attempts == config.get(PROBE_ATTEMPTS)) {
+            if (probe.isOnDemand && probe.nacks.isEmpty() && !probe.silentHelpers.isEmpty()) {
+                // No helper replies either, so this node may be cut off. Going on would make it suspect every member
+                // that it calls.
+                end(probe);
+                return;
+            }
             if (mayBeOwnFault(probe) && !probe.isConfirmedByHelpers()) {
                 localHealth.worsen(); // perhaps this node is the faulty one (Lifeguard IV-A)
             }
@@ -210,10 +228,12 @@ final class Prober {
 
     /**
      * Returns whether a failed probe may mean that this node itself is slow or cut off. If the
-     * target has never replied while other members do, the target is the more likely cause.
+     * target has never replied while other members do, the target is the more likely cause. The same
+     * holds for a probe on demand, because its target was chosen for being silent.
      */
     private boolean mayBeOwnFault(Probe probe) {
-        return probe.targetExists() || !isolation.hasAnswerSince(probe.startNanos - config.nanos(PROBE_INTERVAL));
+        return !probe.isOnDemand
+                && (probe.targetExists() || !isolation.hasAnswerSince(probe.startNanos - config.nanos(PROBE_INTERVAL)));
     }
 
     /**
@@ -241,8 +261,11 @@ final class Prober {
             // be blocking that port. Stop treating its refusals as crashes until TCP works again.
             probe.member.contact().hasAcceptedTcp = false;
         }
-        localHealth.improve();
-        isolation.probeAnswered(probe.target);
+        // One slow instance nearby would otherwise hide that the random probes fail.
+        if (!probe.isOnDemand) {
+            localHealth.improve();
+            isolation.probeAnswered(probe.target);
+        }
         transportCheck.probeAnswered(probe.member);
         ProbeResult result = probe.result(packet, null, context.now());
         context.listeners().notify(l -> l.probeEnded(result));
@@ -320,9 +343,7 @@ final class Prober {
             fail(probe, FailureEvidence.CONNECTION_REFUSED);
         } else if (probe.tcp == TcpAnswer.REFUSED) {
             waitForUdpReply(probe, nanos);
-            members.sample(
-                            NEEDED_ANSWERS,
-                            member -> member.status() == MemberStatus.ALIVE && !byTarget.containsKey(member.id()))
+            members.sample(NEEDED_ANSWERS, member -> member.status() == MemberStatus.ALIVE && !isProbing(member))
                     .forEach(this::probe);
         }
     }

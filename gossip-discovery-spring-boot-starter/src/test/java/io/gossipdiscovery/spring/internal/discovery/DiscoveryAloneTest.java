@@ -13,6 +13,7 @@ import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.node.NodeDiagnostics;
 import io.gossipdiscovery.internal.node.ReadOnlyRequest;
 import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
@@ -21,7 +22,9 @@ import io.gossipdiscovery.spring.internal.properties.MissingModuleException;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.observation.ObservationHandler;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -152,5 +155,30 @@ class DiscoveryAloneTest {
         await().atMost(LIMIT)
                 .until(() -> front.getBean(GossipNode.class).discovery().members().stream()
                         .allMatch(it -> it.problems().isEmpty()));
+    }
+
+    @Test
+    void anyResponseSparesItsInstanceAProbe() {
+        ConfigurableApplicationContext shop = applications.start("shop");
+        RunningNode node = shop.getBean(NodeLifecycle.class).discovery();
+        RestClient client = shop.getBean(RestClient.Builder.class).build();
+        Set<Address> probed = new HashSet<>();
+
+        for (int i = 0; i < 5; i++) {
+            assertThatException()
+                    .isThrownBy(() ->
+                            client.get().uri("http://shop/missing").retrieve().toBodilessEntity());
+            node.diagnostics()
+                    .unansweredCalls()
+                    .sweep(
+                            node.catalog(),
+                            silent -> {
+                                probed.addAll(silent);
+                                return Set.of();
+                            },
+                            System.nanoTime() + LIMIT.toNanos());
+        }
+
+        assertThat(probed).isEmpty();
     }
 }

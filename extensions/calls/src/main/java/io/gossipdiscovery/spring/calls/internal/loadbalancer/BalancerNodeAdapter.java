@@ -17,8 +17,6 @@ import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -26,21 +24,17 @@ import org.slf4j.Logger;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Connects the load balancer of one service to the node. It reports events such as ejections to the log and to the
- * failure detector, and lets the node run the port checks. Thread-safe.
+ * Connects the load balancer of one service to the node. It reports calls to the node and events such as ejections to
+ * the log, and lets the node run the port checks. Thread-safe.
  */
 public final class BalancerNodeAdapter {
     private static final Logger log = BackgroundLog.getLogger(BalancerNodeAdapter.class);
-
-    /** The minimum time between two node probes that are triggered by timed-out calls. */
-    private static final long PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final NodeLifecycle node;
     private final String service;
     private final Balancer<?> balancer;
     private final LongAdder ejections;
     private final NamedBalancer named;
-    private final AtomicLong probedNanos = new AtomicLong(System.nanoTime() - PROBE_INTERVAL_NANOS);
 
     /**
      * The node whose diagnostics currently monitor the calls to this service. Restarting the
@@ -165,13 +159,11 @@ public final class BalancerNodeAdapter {
     }
 
     /**
-     * Records that the load balancer has ejected an instance, and probes the instance's node in
-     * case it has died. Unless the connection merely timed out, the failure is also reported to
-     * that node. This lets a live node warn that it may have registered a wrong address.
+     * Records that the load balancer has ejected an instance. Unless the connection merely timed out, the failure is
+     * also reported to the instance's node, which can then warn that it may have registered a wrong address.
      */
     private static void ejected(RunningNode running, CatalogEntry entry, ConnectionFailure failure) {
         addToHistory(running, entry, Kind.EJECTED, failure.name());
-        running.checkNow(entry.node().address());
         if (failure != ConnectionFailure.TIMED_OUT) {
             running.diagnostics().reportUnreachable(entry.node(), entry.instance());
         }
@@ -186,17 +178,13 @@ public final class BalancerNodeAdapter {
                 .ifPresent(running.diagnostics()::addToHistory);
     }
 
-    /**
-     * Probes the node of an instance after a call timed out, to find out whether its process is
-     * frozen.
-     */
-    void timedOut(Target target, long nowNanos) {
-        long last = probedNanos.get();
-        if (nowNanos - last >= PROBE_INTERVAL_NANOS && probedNanos.compareAndSet(last, nowNanos)) {
-            find(target)
-                    .ifPresent(entry -> node.runningNode()
-                            .ifPresent(it -> it.checkNow(entry.node().address())));
-        }
+    /** Tells the node that a call has started, so that it probes the instance unless that answers soon. */
+    void started(Target instance, long nowNanos) {
+        node.runningNode().ifPresent(it -> it.diagnostics().unansweredCalls().started(service, instance, nowNanos));
+    }
+
+    void answered(Target instance) {
+        node.runningNode().ifPresent(it -> it.diagnostics().unansweredCalls().answered(instance));
     }
 
     /**

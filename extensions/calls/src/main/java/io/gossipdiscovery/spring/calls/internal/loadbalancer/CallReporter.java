@@ -61,6 +61,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
             node.found(ServiceInstances.sourceOf(instance));
         }
         long now = System.nanoTime();
+        node.started(ServiceInstances.targetOf(instance), now);
         GatewayAttempts.add(new GatewayAttempts.Attempt(this, request, instance));
         if (isWebSocket(request)) {
             // Do not track a WebSocket as a call: it lasts until the user disconnects, and the
@@ -85,6 +86,9 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
             node.update();
         }
         if (exception == null) {
+            if (chosen != null && chosen.getServer() != null) {
+                node.answered(ServiceInstances.targetOf(chosen.getServer()));
+            }
             answered(request, completion.getClientResponse());
         } else {
             failed(request, exception);
@@ -127,8 +131,6 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         service.answeredBy(outcome.isUnanswered() ? null : call.instance());
         if (outcome == Outcome.SUCCESS) {
             fallbackCheck.succeeded(service);
-        } else if (outcome == Outcome.TIMEOUT || outcome == Outcome.CANCELLED) {
-            node.timedOut(ServiceInstances.targetOf(call.instance()), now);
         }
         node.update();
     }
