@@ -1,5 +1,6 @@
 package io.gossipdiscovery.bench;
 
+import io.gossipdiscovery.bench.calls.FrozenInstance;
 import io.gossipdiscovery.bench.calls.IdleApplication;
 import io.gossipdiscovery.bench.calls.Launch;
 import io.gossipdiscovery.bench.calls.StarterCost;
@@ -35,6 +36,7 @@ public final class Benchmarks {
         all.put("kill", List.of(new KilledNode(32), new KilledNode(100)));
         all.put("silent-host", List.of(new SilentHost(32)));
         all.put("freeze", List.of(new FrozenNode(32)));
+        all.put("frozen-instance", List.of(new FrozenInstance()));
         all.put("leave", List.of(new LeavingNode(100)));
         all.put("metadata", List.of(new MetadataChange(100)));
         all.put("loss", List.of(new PacketLoss(32, 20), new PacketLoss(32, 30), new PacketLoss(32, 40)));

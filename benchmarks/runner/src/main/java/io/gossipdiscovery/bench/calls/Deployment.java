@@ -7,17 +7,17 @@ import io.gossipdiscovery.network.RealCluster;
 import io.gossipdiscovery.processes.ChildProcess;
 import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** A registry, three providers of a service, and an application that calls them at a fixed rate without a retry. */
 final class Deployment implements AutoCloseable {
     static final int PROVIDERS = 3;
-    static final int CALLS_PER_SECOND = 10;
-    static final long CALL_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1) / CALLS_PER_SECOND;
 
     private static final String SERVICE = "provider";
 
@@ -25,13 +25,15 @@ final class Deployment implements AutoCloseable {
     private static final int SAMPLE = 30;
 
     final Discovery discovery;
+    final long callIntervalNanos;
     private final List<String> properties;
     private final Optional<Supplier<ChildProcess>> serverStart;
     private final Deque<AppProcess> providers = new ArrayDeque<>();
     private final AppProcess caller;
     private Optional<ChildProcess> server;
 
-    Deployment(Discovery discovery) {
+    Deployment(Discovery discovery, int callsPerSecond) {
+        callIntervalNanos = TimeUnit.SECONDS.toNanos(1) / callsPerSecond;
         this.discovery = discovery;
         int serverPort = freePort();
         serverStart = discovery.server(serverPort);
@@ -44,7 +46,7 @@ final class Deployment implements AutoCloseable {
                 freePort(),
                 "spring.application.name=caller",
                 "bench.service=" + SERVICE,
-                "bench.calls-per-second=" + CALLS_PER_SECOND,
+                "bench.calls-per-second=" + callsPerSecond,
                 // Eureka's client would bring one with at most 5 connections per instance.
                 "spring.http.clients.imperative.factory=jdk",
                 "spring.http.clients.connect-timeout=1s",
@@ -82,6 +84,19 @@ final class Deployment implements AutoCloseable {
         providers.add(providers.remove());
     }
 
+    /**
+     * Returns whether the provider that has resumed last was left out of the round robin for a while. It normally
+     * answers every third call, and threads may swap two calls, so only five calls in a row count.
+     */
+    boolean hasSkippedResumed(long startNanos, long endNanos) {
+        String port = providers.getLast().port();
+        return caller.report().calls(startNanos, endNanos).stream()
+                .sorted(Comparator.comparingLong(Call::due))
+                .map(it -> it.detail().equals(port) ? "x" : "-")
+                .collect(Collectors.joining())
+                .contains("-----");
+    }
+
     void killServer() {
         server.ifPresent(ChildProcess::kill);
     }
@@ -102,7 +117,7 @@ final class Deployment implements AutoCloseable {
 
     private List<String> recentAnswers() {
         long end = System.nanoTime() - TimeUnit.SECONDS.toNanos(1);
-        return caller.report().calls(end - SAMPLE * CALL_INTERVAL_NANOS, end).stream()
+        return caller.report().calls(end - SAMPLE * callIntervalNanos, end).stream()
                 .map(Call::detail)
                 .toList();
     }
@@ -117,7 +132,7 @@ final class Deployment implements AutoCloseable {
     /** Returns how many of some consecutive calls have failed or are still waiting. */
     long failures(long startNanos, long calls) {
         return calls
-                - caller.report().calls(startNanos, startNanos + calls * CALL_INTERVAL_NANOS).stream()
+                - caller.report().calls(startNanos, startNanos + calls * callIntervalNanos).stream()
                         .filter(Call::isOk)
                         .count();
     }

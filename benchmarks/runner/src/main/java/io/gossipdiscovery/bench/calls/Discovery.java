@@ -104,7 +104,7 @@ enum Discovery {
                         CONSUL.clientProperties(serverPort),
                         NO_CACHE,
                         "spring.cloud.consul.discovery.health-check-interval=1s",
-                        "spring.cloud.consul.discovery.health-check-timeout=1s",
+                        "spring.cloud.consul.discovery.health-check-timeout=200ms",
                         "spring.cloud.consul.discovery.query-passing=true");
         };
     }

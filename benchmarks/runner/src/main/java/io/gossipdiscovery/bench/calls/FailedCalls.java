@@ -17,22 +17,29 @@ import java.util.function.Consumer;
  * by side, so that the changing speed of the machine affects them alike.
  */
 public final class FailedCalls {
+    private static final int CALLS_PER_SECOND = 10;
+
     /** How long a fault lasts, and its calls are counted. */
     private static final Duration FAULT_TIME = Duration.ofSeconds(30);
 
     /** Longer than any call, which fails after 1 s without a connection or 2 s without an answer. */
-    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(4);
+    static final Duration CALL_TIMEOUT = Duration.ofSeconds(4);
 
     /** The lifetime of Spring's cache. Each fault begins at a random moment within it. */
     private static final Duration CACHE_TIME = Duration.ofSeconds(35);
+
+    private static final Duration SHORT_PAUSE = Duration.ofMillis(400);
+
+    /** How long the calls are watched from the start of a short pause. */
+    private static final Duration AFTER_PAUSE = Duration.ofSeconds(3);
 
     private static final String KILLED = "An instance is killed";
     private static final String STOPPED = "An instance is stopped";
     private static final String FROZEN = "An instance is frozen";
     private static final String SERVER_LOST = "The only registry server is lost";
 
-    /** The titles of the rows that the chart shows. */
-    public static final List<String> CHARTED = List.of(KILLED, STOPPED, FROZEN, SERVER_LOST);
+    /** The titles of the rows that the chart shows. The loss of the only server is left out, because nobody runs only one. */
+    public static final List<String> CHARTED = List.of(KILLED, STOPPED, FROZEN);
 
     private final List<Deployment> deployments = new ArrayList<>();
     private final Map<String, List<Row>> columns = new LinkedHashMap<>();
@@ -47,7 +54,7 @@ public final class FailedCalls {
         FailedCalls run = new FailedCalls();
         try {
             for (Discovery discovery : Discovery.values()) {
-                run.deployments.add(new Deployment(discovery));
+                run.deployments.add(new Deployment(discovery, CALLS_PER_SECOND));
             }
             run.deployments.forEach(Deployment::awaitHealthy);
             run.measure();
@@ -66,6 +73,7 @@ public final class FailedCalls {
                 it -> firstCalls.computeIfAbsent(it, any -> new Durations()).add(it.nanosUntilFirstCall()));
         strike(KILLED, it -> it.target().kill(), Deployment::restartTarget, it -> {});
         strike(FROZEN, it -> it.target().freeze(), Deployment::resumeTarget, it -> {});
+        pauseBriefly();
         deployments.forEach(this::rollingUpdate);
         deployments.forEach(Deployment::awaitHealthy);
         strike(SERVER_LOST, Deployment::killServer, Deployment::restartServer, it -> {});
@@ -76,7 +84,7 @@ public final class FailedCalls {
     private void strike(
             String title, Consumer<Deployment> fault, Consumer<Deployment> repair, Consumer<Deployment> afterRecovery) {
         int repeats = Benchmark.repeats(3);
-        long calls = FAULT_TIME.toSeconds() * Deployment.CALLS_PER_SECOND;
+        long calls = FAULT_TIME.toSeconds() * CALLS_PER_SECOND;
         Map<Deployment, Long> failed = new LinkedHashMap<>();
         for (int i = 0; i < repeats; i++) {
             RealCluster.pause(Duration.ofMillis(ThreadLocalRandom.current().nextLong(CACHE_TIME.toMillis())));
@@ -93,6 +101,33 @@ public final class FailedCalls {
         failed.forEach((it, count) -> add(it, Row.of(title, "%d of %d", count, repeats * calls)));
     }
 
+    /** Measures the price of fast detection: a pause such as a garbage collection may take a healthy instance out. */
+    private void pauseBriefly() {
+        int repeats = Benchmark.repeats(30);
+        Map<Deployment, Integer> takenOut = new LinkedHashMap<>();
+        for (int i = 0; i < repeats; i++) {
+            RealCluster.pause(Duration.ofMillis(ThreadLocalRandom.current().nextLong(1000)));
+            Map<Deployment, Long> starts = new LinkedHashMap<>();
+            for (Deployment it : deployments) {
+                starts.put(it, System.nanoTime());
+                it.target().freeze();
+                RealCluster.pause(SHORT_PAUSE);
+                it.resumeTarget();
+            }
+            RealCluster.pause(AFTER_PAUSE);
+            starts.forEach((it, start) -> takenOut.merge(
+                    it, it.hasSkippedResumed(start, start + AFTER_PAUSE.toNanos()) ? 1 : 0, Integer::sum));
+        }
+        takenOut.forEach((it, count) -> add(
+                it,
+                Row.of(
+                        "A healthy instance pauses for 400 ms: times that it is taken out",
+                        "%d of %d",
+                        count,
+                        repeats)));
+        deployments.forEach(Deployment::awaitHealthy);
+    }
+
     /** Each instance stops as soon as the replacement of the previous one is ready, as in most deployment scripts. */
     private void rollingUpdate(Deployment deployment) {
         long start = System.nanoTime();
@@ -100,7 +135,7 @@ public final class FailedCalls {
             deployment.target().terminate();
             deployment.replaceTarget();
         }
-        long calls = (System.nanoTime() - start) / Deployment.CALL_INTERVAL_NANOS;
+        long calls = (System.nanoTime() - start) / deployment.callIntervalNanos;
         RealCluster.pause(CALL_TIMEOUT);
         add(
                 deployment,
