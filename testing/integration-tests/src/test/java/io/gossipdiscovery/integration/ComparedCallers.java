@@ -2,6 +2,8 @@ package io.gossipdiscovery.integration;
 
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.util.ArrayList;
@@ -37,7 +39,17 @@ final class ComparedCallers {
                 applications.start(WebApplicationType.NONE, "caller", Application.class, all.toArray(String[]::new));
         if (isOurs) {
             GossipNode node = caller.getBean(GossipNode.class);
-            instances.forEach(node.discovery()::register);
+            // One node can register only a limited number of instances.
+            GossipDiscovery owner = node.discovery();
+            for (int i = 0; i < instances.size(); i++) {
+                if (i > 0 && i % Limits.INSTANCES == 0) {
+                    owner = applications
+                            .start(WebApplicationType.NONE, "owner", Application.class)
+                            .getBean(GossipNode.class)
+                            .discovery();
+                }
+                owner.register(instances.get(i));
+            }
             await().atMost(Http.LIMIT)
                     .until(() -> node.catalog().all(instances.get(0).service()).size() == instances.size());
         }
