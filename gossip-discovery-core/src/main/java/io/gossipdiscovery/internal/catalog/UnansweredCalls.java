@@ -69,8 +69,7 @@ public final class UnansweredCalls {
                 silent.remove(instance, silence);
             }
         });
-        // Clear the flag before looking at the calls. One that starts meanwhile is then either seen or schedules a
-        // sweep.
+        // The flag is cleared first, so that a concurrent call is either seen below or schedules its own sweep.
         isSweepScheduled.set(false);
         silent.values().stream()
                 .mapToLong(it -> it.sinceNanos + PATIENCE_NANOS - nowNanos)
