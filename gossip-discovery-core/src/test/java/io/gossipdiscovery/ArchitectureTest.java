@@ -84,7 +84,7 @@ class ArchitectureTest {
                         + " uses "
                         + it.getTargetClass().getSimpleName())
                 .as("only the object that the API's factory method returns")
-                .containsOnly("RunningNode uses GossipDiscovery");
+                .containsOnly("Node uses GossipDiscovery");
     }
 
     private static String topLevelOf(JavaClass type) {

@@ -24,14 +24,6 @@ public interface Diagnostics {
      */
     List<Problem> problems();
 
-    /**
-     * Adds a custom value, such as a library version, that the cluster page and {@code gossip
-     * settings} compare across members.
-     *
-     * @param name identifies the value in the comparison; must not contain spaces
-     */
-    void addSetting(String name, String value);
-
     /** Returns this node's instances that other nodes reported unreachable in the last ten minutes. */
     List<Instance> unreachableInstances();
 

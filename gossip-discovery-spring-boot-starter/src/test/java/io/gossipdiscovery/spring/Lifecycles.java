@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.time.Duration;
 
@@ -10,6 +10,6 @@ public final class Lifecycles {
     private Lifecycles() {}
 
     public static NodeLifecycle of(NodeConfig config, Duration grace) {
-        return new NodeLifecycle(config, grace, Duration.ZERO, RunningNode::start);
+        return new NodeLifecycle(config, grace, Duration.ZERO, Node::start);
     }
 }

@@ -7,7 +7,7 @@ import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.ProblemKind;
 import java.time.Duration;
@@ -22,7 +22,7 @@ class BridgeProblemsTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private final RunningNode node = RunningNode.start(NodeConfig.local().bind("127.0.0.1", 0));
+    private final Node node = Node.start(NodeConfig.local().bind("127.0.0.1", 0));
 
     @AfterEach
     void close() {

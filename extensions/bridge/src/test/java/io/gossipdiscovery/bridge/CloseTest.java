@@ -6,7 +6,7 @@ import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -18,7 +18,7 @@ class CloseTest {
     /** Repeats, because the bridge's thread must still be busy with its start. */
     @Test
     void aBusyBridgeClosesItsPort() {
-        try (RunningNode node = RunningNode.start(NodeConfig.local())) {
+        try (Node node = Node.start(NodeConfig.local())) {
             for (int i = 0; i < 50; i++) {
                 Bridge bridge = Bridge.start(node, BridgeConfig.create().withPort(Api.PROMETHEUS, "0"));
                 InetSocketAddress address = bridge.addresses().get(Api.PROMETHEUS);

@@ -14,7 +14,7 @@ import io.gossipdiscovery.grpc.internal.SteadyPolicyProvider;
 import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.Setting;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.calls.CallGraph;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -346,7 +346,7 @@ class GossipChannelsTest {
         await().atMost(Duration.ofSeconds(90)).untilAsserted(() -> {
             awaitUnavailable(failing, "");
             awaitUnavailable(missing, "has no instance to call");
-            assertThat(((RunningNode) node).diagnostics().diagnose().callGraph().edges())
+            assertThat(((Node) node).diagnostics().diagnose().callGraph().edges())
                     .allMatch(it -> it.lastMinute().calls() > 0)
                     .allMatch(it -> it.lastMinute().errors() == it.lastMinute().calls())
                     .map(CallGraph.Edge::service)
@@ -357,8 +357,7 @@ class GossipChannelsTest {
     @Test
     @Tag("slow")
     void anotherNodeNamesACalledServiceUntilItJoins() throws IOException {
-        RunningNode other =
-                (RunningNode) node(CONFIG.seeds(node.self().address().toString()));
+        Node other = (Node) node(CONFIG.seeds(node.self().address().toString()));
         Callable<List<String>> missing = () -> other.diagnostics().diagnose().problems().stream()
                 .filter(it -> it.kind() == ProblemKind.MISSING_SERVICE)
                 .map(Problem::subject)
@@ -434,7 +433,7 @@ class GossipChannelsTest {
     }
 
     private GossipDiscovery node(NodeConfig config) {
-        GossipDiscovery started = RunningNode.start(config);
+        GossipDiscovery started = Node.start(config);
         cleanUp.add(0, started::close);
         return started;
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.Setting;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -169,10 +169,7 @@ class GossipTestClusterTest {
             encrypted.awaitConverged();
 
             assertThat(seenBy(encrypted.node(2))).containsExactly("0");
-            assertThat(((RunningNode) encrypted.node(2))
-                            .diagnostics()
-                            .encryption()
-                            .acceptsPlain())
+            assertThat(((Node) encrypted.node(2)).diagnostics().encryption().acceptsPlain())
                     .isFalse();
         }
     }

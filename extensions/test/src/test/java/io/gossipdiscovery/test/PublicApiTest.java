@@ -11,7 +11,7 @@ import com.tngtech.archunit.core.domain.properties.CanBeAnnotated;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.gossipdiscovery.annotation.UnstableApi;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -68,7 +68,7 @@ class PublicApiTest {
     }
 
     interface Leaking {
-        List<RunningNode> nodes();
+        List<Node> nodes();
     }
 
     private static Stream<String> internalSignatures(JavaClass type) {

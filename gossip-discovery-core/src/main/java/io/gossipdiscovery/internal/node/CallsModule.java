@@ -5,7 +5,7 @@ import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.model.Member;
 import java.util.Optional;
 
-/** What the optional module {@code gossip-discovery-calls} adds to a node. See {@link NodeDiagnostics#addCalls}. */
+/** What the optional module {@code gossip-discovery-calls} adds to a node. See {@link Node#addCalls}. */
 public interface CallsModule {
 
     /** The label by which other members, the cluster page and the command line know that a member has the module. */

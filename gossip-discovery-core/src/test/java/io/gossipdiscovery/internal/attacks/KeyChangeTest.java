@@ -10,8 +10,8 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.Setting;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.node.Nodes;
-import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -59,15 +59,15 @@ class KeyChangeTest {
     Path folder;
 
     private final MemberChanges changes = new MemberChanges();
-    private final List<RunningNode> nodes = new ArrayList<>();
+    private final List<Node> nodes = new ArrayList<>();
     private final List<Subscription> traffic = new ArrayList<>();
 
     @Test
     void theKeyChangesWithoutARestart() throws IOException {
         start(OLD);
-        RunningNode first = nodes.get(0);
-        RunningNode late = nodes.get(NODES - 1);
-        List<RunningNode> others = nodes.subList(0, NODES - 1);
+        Node first = nodes.get(0);
+        Node late = nodes.get(NODES - 1);
+        List<Node> others = nodes.subList(0, NODES - 1);
         changeKeys(others, OLD, NEW);
         others.forEach(node -> awaitBehind(node, late));
         assertThat(rejected()).isZero();
@@ -118,15 +118,15 @@ class KeyChangeTest {
             if (node > 0) {
                 config = config.seeds(nodes.get(0).self().address().toString());
             }
-            nodes.add(started.add(RunningNode.start(config, changes)));
+            nodes.add(started.add(Node.start(config, changes)));
         }
-        Nodes.awaitAllKnown(nodes.toArray(RunningNode[]::new));
+        Nodes.awaitAllKnown(nodes.toArray(Node[]::new));
         changes.clear();
         nodes.subList(1, 1 + WRITERS).forEach(this::keepChanging);
     }
 
     /** Registers the next version of a service as soon as the last one is visible. */
-    private void keepChanging(RunningNode node) {
+    private void keepChanging(Node node) {
         Instance news = instance("news", node.self().toString());
         traffic.add(node.watch(catalog -> {
             String next = Integer.toString(version(node, news) + 1);
@@ -134,7 +134,7 @@ class KeyChangeTest {
         }));
     }
 
-    private static int version(RunningNode observer, Instance instance) {
+    private static int version(Node observer, Instance instance) {
         return observer.catalog().all(instance.service()).stream()
                 .map(CatalogEntry::instance)
                 .filter(seen -> seen.id().equals(instance.id()))
@@ -156,26 +156,26 @@ class KeyChangeTest {
      * Gives some nodes new keys, one node after the other, and waits until they use them. Then each
      * node probes these nodes, as their packets show the new keys.
      */
-    private void changeKeys(List<RunningNode> some, String... keys) throws IOException {
-        for (RunningNode node : some) {
+    private void changeKeys(List<Node> some, String... keys) throws IOException {
+        for (Node node : some) {
             write(nodes.indexOf(node), keys);
         }
         List<String> ids = Stream.of(keys)
                 .map(key -> EncryptionKey.parse(key, CLUSTER).toString())
                 .toList();
-        for (RunningNode node : some) {
+        for (Node node : some) {
             await(node + " uses " + ids)
                     .until(
                             node.diagnostics()::encryption,
                             actual -> actual.keys().equals(ids));
         }
-        for (RunningNode node : nodes) {
+        for (Node node : nodes) {
             some.forEach(changed -> node.checkNow(changed.self().address()));
         }
     }
 
     /** Waits until a node names exactly these others, which have not the same last key. */
-    private static void awaitBehind(RunningNode node, GossipDiscovery... others) {
+    private static void awaitBehind(Node node, GossipDiscovery... others) {
         List<Address> addresses =
                 Stream.of(others).map(other -> other.self().address()).toList();
         await(node + " names " + addresses)
@@ -196,7 +196,7 @@ class KeyChangeTest {
     private void assertNothingHappened() {
         Instance news = nodes.get(1).registered().get(0);
         int version = Integer.parseInt(news.version());
-        for (RunningNode node : nodes) {
+        for (Node node : nodes) {
             await("news arrive at " + node).until(() -> version(node, news) > version);
         }
         assertThat(changes.ofMembership()).isEmpty();

@@ -10,8 +10,8 @@ import io.gossipdiscovery.internal.attacks.TappedNetwork.Sent;
 import io.gossipdiscovery.internal.catalog.records.TestRecords;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.node.ReadOnlyRequest;
-import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.history.HistoryEntry;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
@@ -64,7 +64,7 @@ class ReadOnlyKeyTest {
             new Message.Events(1, 1, 1, 1, true, List.of(new Message.Published("e", new byte[1]))));
 
     private final TappedCluster cluster = new TappedCluster(KEY, 2);
-    private final RunningNode node = cluster.node(1);
+    private final Node node = cluster.node(1);
     private final Address address = node.self().address();
 
     @AfterEach
@@ -86,7 +86,7 @@ class ReadOnlyKeyTest {
     void noNodeStartsWithIt() {
         NodeConfig config = NodeConfig.local().bind("127.0.0.1", 0).key(READ_ONLY);
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> RunningNode.start(config))
+                .isThrownBy(() -> Node.start(config))
                 .withMessageContaining("is a read-only key");
     }
 
@@ -185,7 +185,7 @@ class ReadOnlyKeyTest {
                         member -> member.status().isLive() && member.instances().isEmpty())
                 .extracting(Member::id)
                 .containsExactlyInAnyOrder(node.self(), cluster.node(2).self());
-        assertThat(node.diagnostics().history()).noneMatch(entry -> entry.kind() == HistoryEntry.Kind.PUBLISHED);
+        assertThat(node.history().entries()).noneMatch(entry -> entry.kind() == HistoryEntry.Kind.PUBLISHED);
         assertThat(cluster.network.recorded())
                 .filteredOn(it -> !PacketCipher.isRefusal(ByteBuffer.wrap(it.bytes())))
                 .noneMatch(it -> it.to().equals(ATTACKER.address()));

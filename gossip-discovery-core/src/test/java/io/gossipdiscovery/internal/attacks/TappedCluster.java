@@ -7,8 +7,8 @@ import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.node.Nodes;
-import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.transport.Counters;
 import io.gossipdiscovery.model.Address;
@@ -32,7 +32,7 @@ final class TappedCluster implements AutoCloseable {
     final TappedNetwork network = new TappedNetwork();
     final MemberChanges changes = new MemberChanges();
     private final String key;
-    private final Map<Integer, RunningNode> nodes = new TreeMap<>();
+    private final Map<Integer, Node> nodes = new TreeMap<>();
 
     /**
      * Starts nodes with the numbers 1 to {@code size}.
@@ -52,15 +52,15 @@ final class TappedCluster implements AutoCloseable {
         NodeConfig config = CONFIG.cluster(NAME).bind("127.0.0.1", port).key(key);
         List<Address> seeds =
                 nodes.values().stream().map(n -> n.self().address()).toList();
-        nodes.put(number, RunningNode.start(config, List.of(() -> seeds), network, changes));
+        nodes.put(number, Node.start(config, List.of(() -> seeds), network, changes));
     }
 
-    RunningNode node(int number) {
+    Node node(int number) {
         return nodes.get(number);
     }
 
     /** Returns the nodes that run, in the order of their numbers. */
-    List<RunningNode> nodes() {
+    List<Node> nodes() {
         return nodes.values().stream().filter(GossipDiscovery::isRunning).toList();
     }
 

@@ -36,15 +36,15 @@ class ClusterTest {
 
     @Test
     void nodesFindEachOtherAndTheirServices() {
-        RunningNode one = nodes.start();
+        Node one = nodes.start();
         one.register(instance("cart", "1"));
-        RunningNode two = nodes.start(one);
-        RunningNode three = nodes.start(one);
+        Node two = nodes.start(one);
+        Node three = nodes.start(one);
         two.joined().join();
         two.register(instance("cart", "2"));
         three.register(instance("stock", "3"));
         awaitAllKnown(one, two, three);
-        for (RunningNode node : List.of(one, two, three)) {
+        for (Node node : List.of(one, two, three)) {
             awaitListed(node, "cart", "1", "2");
             awaitListed(node, "stock", "3");
             assertThat(node.members().get(0).id()).as("itself first").isEqualTo(node.self());
@@ -53,8 +53,8 @@ class ClusterTest {
 
     @Test
     void changesOfAnInstanceArriveEverywhere() {
-        RunningNode one = nodes.start();
-        RunningNode two = nodes.start(one);
+        Node one = nodes.start();
+        Node two = nodes.start(one);
         Instance cart = instance("cart", "1");
         one.register(cart);
         awaitListed(two, "cart", "1");
@@ -69,8 +69,8 @@ class ClusterTest {
 
     @Test
     void metadataTooLargeForUdpIsSentByTcp() {
-        RunningNode one = nodes.start();
-        RunningNode two = nodes.start(one);
+        Node one = nodes.start();
+        Node two = nodes.start(one);
         Map<String, String> much = new TreeMap<>();
         for (int i = 0; i < 4; i++) {
             much.put("key" + i, "v".repeat(1000));
@@ -85,8 +85,8 @@ class ClusterTest {
 
     @Test
     void aNodeThatLeavesIsRemovedFromTheCatalog() {
-        RunningNode one = nodes.start();
-        RunningNode two = nodes.start(one);
+        Node one = nodes.start();
+        Node two = nodes.start(one);
         two.register(instance("cart", "2"));
         awaitAllKnown(one, two);
         awaitListed(one, "cart", "2");
@@ -98,11 +98,11 @@ class ClusterTest {
 
     @Test
     void aWatcherOfMembersGetsTheLatestMembers() {
-        RunningNode one = nodes.start();
+        Node one = nodes.start();
         AtomicReference<List<Member>> latest = new AtomicReference<>();
         one.watch(one::members, latest::set, task -> new Thread(task).start());
-        RunningNode two = nodes.start(one);
-        RunningNode three = nodes.start(one);
+        Node two = nodes.start(one);
+        Node three = nodes.start(one);
         awaitAllKnown(one, two, three);
         three.leave(Duration.ofSeconds(30)).join();
         awaitStatus(one, three.self().address(), MemberStatus.LEFT);
@@ -111,9 +111,9 @@ class ClusterTest {
 
     @Test
     void aNodeThatStopsWithoutLeavingIsDeclaredDead() {
-        RunningNode one = nodes.start();
-        RunningNode two = nodes.start(one);
-        RunningNode three = nodes.start(one);
+        Node one = nodes.start();
+        Node two = nodes.start(one);
+        Node three = nodes.start(one);
         two.register(instance("cart", "2"));
         awaitAllKnown(one, two, three);
         awaitListed(one, "cart", "2");
@@ -121,23 +121,23 @@ class ClusterTest {
         awaitStatus(one, two.self().address(), MemberStatus.DEAD);
         awaitStatus(three, two.self().address(), MemberStatus.DEAD);
         awaitListed(one, "cart");
-        Explanation why = one.diagnostics().explain(two.self().address());
+        Explanation why = one.history().explain(two.self().address());
         assertThat(why.steps())
                 .extracting(Explanation.Step::kind)
                 .contains(Explanation.Kind.SUSPECTED, Explanation.Kind.DECLARED_DEAD);
         assertThat(why.toString()).startsWith(two.self() + " is DEAD");
-        assertThat(one.diagnostics().explain(three.self().address()).steps()).isEmpty();
+        assertThat(one.history().explain(three.self().address()).steps()).isEmpty();
     }
 
     @Test
     void aRestartAtTheSamePortHasAHigherGeneration() {
-        RunningNode one = nodes.start();
-        RunningNode two = nodes.start(one);
+        Node one = nodes.start();
+        Node two = nodes.start(one);
         two.register(instance("cart", "before"));
         awaitListed(one, "cart", "before");
         NodeId before = two.self();
         two.close();
-        RunningNode again = nodes.startWith(
+        Node again = nodes.startWith(
                 config -> config.bind("127.0.0.1", before.address().port())
                         .seeds(one.self().address().toString()));
         again.register(instance("cart", "after"));
@@ -152,8 +152,8 @@ class ClusterTest {
 
     @Test
     void nodesOfAnotherClusterAreIgnored() {
-        RunningNode one = nodes.start();
-        RunningNode other = nodes.startWith(
+        Node one = nodes.start();
+        Node other = nodes.startWith(
                 config -> config.cluster("other").seeds(one.self().address().toString()));
         other.register(instance("cart", "other"));
         await("refused").until(() -> one.diagnostics().counters().get("rejected.cluster") >= 2);
@@ -164,21 +164,19 @@ class ClusterTest {
 
     @Test
     void seedsMayIncludeTheNodeItself() {
-        RunningNode one = nodes.start();
+        Node one = nodes.start();
         Address own =
                 new Address(one.self().address().high(), one.self().address().low(), 1);
-        RunningNode two = nodes.add(RunningNode.start(
-                one.diagnostics().config(),
-                List.of(() -> List.of(one.self().address(), own.withPort(2))),
-                Network.SOCKETS));
+        Node two = nodes.add(Node.start(
+                one.config(), List.of(() -> List.of(one.self().address(), own.withPort(2))), Network.SOCKETS));
         awaitAllKnown(one, two);
     }
 
     @Test
     void manyNodesRunInOneJvm() {
-        RunningNode first = nodes.start();
+        Node first = nodes.start();
         first.register(instance("cart", "0"));
-        RunningNode[] all = new RunningNode[24];
+        Node[] all = new Node[24];
         String[] ids = new String[all.length];
         all[0] = first;
         ids[0] = "0";
@@ -188,7 +186,7 @@ class ClusterTest {
             all[i].register(instance("cart", ids[i]));
         }
         awaitAllKnown(all);
-        for (RunningNode node : all) {
+        for (Node node : all) {
             awaitListed(node, "cart", ids);
         }
     }
@@ -196,8 +194,8 @@ class ClusterTest {
     @Test
     void afterAPauseANodeReadsPacketsBeforeItSuspectsOthers() {
         Stall stall = new Stall();
-        RunningNode one = nodes.start();
-        RunningNode two = nodes.start(one, stall);
+        Node one = nodes.start();
+        Node two = nodes.start(one, stall);
         awaitAllKnown(one, two);
         stall.asked = true;
         awaitStatus(one, two.self().address(), MemberStatus.SUSPECT);

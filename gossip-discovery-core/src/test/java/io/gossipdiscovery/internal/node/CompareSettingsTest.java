@@ -24,16 +24,16 @@ class CompareSettingsTest {
 
     @Test
     void theNodeThatDiffersIsNamed() {
-        RunningNode one = start();
-        RunningNode two = start(one.self().address().toString());
-        RunningNode three = nodes.startWith(config -> config.key(KEY)
+        Node one = start();
+        Node two = start(one.self().address().toString());
+        Node three = nodes.startWith(config -> config.key(KEY)
                 .seeds(one.self().address().toString())
                 .with(PROBE_INTERVAL, Duration.ofSeconds(1))
                 .with(PROBE_TIMEOUT, Duration.ofMillis(200)));
         awaitAllKnown(one, two, three);
-        one.diagnostics().addSetting("library", "1");
-        two.diagnostics().addSetting("library", "2");
-        three.diagnostics().addSetting("library", "1");
+        one.addSetting("library", "1");
+        two.addSetting("library", "2");
+        three.addSetting("library", "1");
 
         SettingsComparison settings = one.diagnostics().compareSettings().orElseThrow();
         assertThat(settings.members()).hasSize(3);
@@ -54,8 +54,8 @@ class CompareSettingsTest {
 
     @Test
     void concurrentComparisonsDoNotExhaustTheQueryLimit() throws InterruptedException {
-        RunningNode asking = start();
-        RunningNode slow = start(name(asking));
+        Node asking = start();
+        Node slow = start(name(asking));
         awaitAllKnown(asking, slow);
         CompletableFuture<byte[]> never = new CompletableFuture<>();
         CountDownLatch asked = new CountDownLatch(1);
@@ -82,11 +82,11 @@ class CompareSettingsTest {
         never.complete(null);
     }
 
-    private RunningNode start(String... seeds) {
+    private Node start(String... seeds) {
         return nodes.startWith(config -> config.key(KEY).seeds(seeds));
     }
 
-    private static String name(RunningNode node) {
+    private static String name(Node node) {
         return node.self().address().toString();
     }
 }

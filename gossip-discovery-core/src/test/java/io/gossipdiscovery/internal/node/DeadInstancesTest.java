@@ -73,7 +73,7 @@ class DeadInstancesTest {
     }
 
     private GossipDiscovery start(List<Address> seeds) {
-        return nodes.add(RunningNode.start(NodeConfig.local().cluster("test"), List.of(() -> seeds), new Firewall()));
+        return nodes.add(Node.start(NodeConfig.local().cluster("test"), List.of(() -> seeds), new Firewall()));
     }
 
     /**

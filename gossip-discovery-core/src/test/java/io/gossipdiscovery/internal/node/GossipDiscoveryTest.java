@@ -39,7 +39,7 @@ class GossipDiscoveryTest {
 
     @Test
     void aStartedNodeKnowsItself() {
-        RunningNode node = nodes.start();
+        Node node = nodes.start();
         assertThat(node.members()).extracting(Member::id).containsExactly(node.self());
         assertThat(node.self().address().host()).isEqualTo("127.0.0.1");
         assertThat(node.diagnostics().localHealth()).isZero();
@@ -50,7 +50,7 @@ class GossipDiscoveryTest {
 
     @Test
     void registeringTheSameIdReplaces() {
-        RunningNode node = nodes.start();
+        Node node = nodes.start();
         node.register(instance("cart", "1"));
         node.register(instance("CART", "1").withVersion("2"));
         assertThat(node.registered()).singleElement().returns("2", registered -> registered.version());
@@ -58,7 +58,7 @@ class GossipDiscoveryTest {
 
     @Test
     void moreThanTheLimitsIsRefusedAndChangesNothing() {
-        RunningNode node = nodes.start();
+        Node node = nodes.start();
         for (int i = 0; i < Limits.INSTANCES; i++) {
             node.register(instance("cart", "" + i));
         }
@@ -70,7 +70,7 @@ class GossipDiscoveryTest {
 
     @Test
     void severalInstancesAreReplacedTogetherOrNotAtAll() {
-        RunningNode node = nodes.start();
+        Node node = nodes.start();
         Instance cart = instance("cart", "1");
         Instance stock = instance("stock", "1");
         node.register(cart);
@@ -91,7 +91,7 @@ class GossipDiscoveryTest {
     @Tag("slow")
     void registrationsInQuickSuccessionAreSentTogether() {
         Gate gate = new Gate();
-        RunningNode node = nodes.start(gate);
+        Node node = nodes.start(gate);
         long before = version(node);
         node.register(instance("cart", "0"));
         await("the event loop is blocked").until(() -> gate.isReached);
@@ -105,18 +105,18 @@ class GossipDiscoveryTest {
 
     @Test
     void joinedCompletesOutsideTheEventLoop() {
-        RunningNode one = nodes.start();
+        Node one = nodes.start();
         assertThat(one.joined()).isNotDone();
         CompletableFuture<String> thread =
                 one.joined().thenApply(none -> Thread.currentThread().getName());
-        RunningNode two = nodes.start(one);
+        Node two = nodes.start(one);
         assertThat(thread.join()).isNotEqualTo("gossip-" + one.self().address().port());
         two.joined().join();
     }
 
     @Test
     void watchersGetTheLatestCatalog() {
-        RunningNode node = nodes.start();
+        Node node = nodes.start();
         List<Catalog> seen = new CopyOnWriteArrayList<>();
         node.watch(seen::add);
         await("the first call").until(() -> seen.size() == 1);
@@ -128,7 +128,7 @@ class GossipDiscoveryTest {
 
     @Test
     void aWatcherThatHangsDelaysNothingElse() {
-        RunningNode one = nodes.start();
+        Node one = nodes.start();
         CountDownLatch hung = new CountDownLatch(1);
         CountDownLatch over = new CountDownLatch(1);
         one.watch(catalog -> {
@@ -139,7 +139,7 @@ class GossipDiscoveryTest {
         CountDownLatch elsewhere = new CountDownLatch(2);
         one.watch(one::catalog, catalog -> elsewhere.countDown(), task -> new Thread(task).start());
         await("the first call").until(() -> elsewhere.getCount() < 2);
-        RunningNode two = nodes.start(one);
+        Node two = nodes.start(one);
         two.register(instance("cart", "2"));
         awaitAllKnown(one, two);
         awaitListed(one, "cart", "2");
@@ -157,16 +157,16 @@ class GossipDiscoveryTest {
                 throw new IllegalStateException("on purpose: the test of a bad instrument");
             }
         };
-        RunningNode one = nodes.start(bad);
-        RunningNode two = nodes.start(one);
+        Node one = nodes.start(bad);
+        Node two = nodes.start(one);
         awaitAllKnown(one, two);
         assertThat(one.diagnostics().counters().get("failures")).isPositive().isLessThanOrEqualTo(thrown.get());
     }
 
     @Test
     void aClosedNodeStillReturnsTheLastCatalog() {
-        RunningNode one = nodes.start();
-        RunningNode two = nodes.start(one);
+        Node one = nodes.start();
+        Node two = nodes.start(one);
         // Windows counts CPU time in steps of 16 ms, so the node needs some work.
         await("it has used CPU time").until(() -> {
             one.register(instance("busy", "1").withVersion(UUID.randomUUID().toString()));
@@ -188,7 +188,7 @@ class GossipDiscoveryTest {
 
     @Test
     void closeReleasesPortAndThreads() throws IOException {
-        RunningNode node = nodes.start();
+        Node node = nodes.start();
         node.watch(catalog -> {});
         Address address = node.self().address();
         node.close();
@@ -204,7 +204,7 @@ class GossipDiscoveryTest {
 
     @Test
     void aWatcherMayCloseItsNode() {
-        RunningNode node = nodes.start();
+        Node node = nodes.start();
         CountDownLatch closed = new CountDownLatch(1);
         node.watch(catalog -> {
             node.close();
@@ -219,7 +219,7 @@ class GossipDiscoveryTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aWatcherMayWaitForItsNodeToLeave(boolean direct) {
-        RunningNode node = nodes.start();
+        Node node = nodes.start();
         CountDownLatch left = new CountDownLatch(1);
         Consumer<Catalog> leaver = catalog -> {
             if (!catalog.services().isEmpty()) {
@@ -239,7 +239,7 @@ class GossipDiscoveryTest {
 
     @Test
     void closeEndsTheWaitForOtherNodes() {
-        RunningNode node = nodes.start();
+        Node node = nodes.start();
         CompletableFuture<Void> joined = node.joined();
         node.close();
         assertThat(joined).isCompletedExceptionally();
@@ -247,7 +247,7 @@ class GossipDiscoveryTest {
 
     @Test
     void aNodeWithoutPeersCanLeave() {
-        RunningNode node = nodes.start();
+        Node node = nodes.start();
         CompletableFuture<Void> left = node.leave(Duration.ofSeconds(30));
         assertThat(node.leave(Duration.ofSeconds(30))).succeedsWithin(Duration.ofSeconds(20));
         assertThat(left).succeedsWithin(Duration.ofSeconds(20));
@@ -258,7 +258,7 @@ class GossipDiscoveryTest {
     @Tag("slow")
     void leaveEndsAfterItsTimeout() {
         Gate gate = new Gate();
-        RunningNode node = nodes.start(gate);
+        Node node = nodes.start(gate);
         node.register(instance("cart", "1"));
         await("the event loop is blocked").until(() -> gate.isReached);
         CompletableFuture<Void> left = node.leave(Duration.ofMillis(1));
@@ -267,7 +267,7 @@ class GossipDiscoveryTest {
         assertThat(left).succeedsWithin(Duration.ofSeconds(20));
     }
 
-    private static long version(RunningNode node) {
+    private static long version(Node node) {
         return node.members().get(0).metadata().orElseThrow().version();
     }
 

@@ -132,8 +132,8 @@ class HostileInputTest {
 
     private GossipDiscovery start(Duration frameTimeout) {
         NodeConfig config = NodeConfig.local().cluster(CLUSTER).bind("127.0.0.1", 0);
-        return nodes.add(RunningNode.start(
-                config, List.of(), Network.sockets(withFrameTimeout(TcpLimits.DEFAULT, frameTimeout))));
+        return nodes.add(
+                Node.start(config, List.of(), Network.sockets(withFrameTimeout(TcpLimits.DEFAULT, frameTimeout))));
     }
 
     private static SortedMap<String, Long> rejections(GossipDiscovery node) {

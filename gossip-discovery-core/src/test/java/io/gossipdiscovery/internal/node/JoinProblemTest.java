@@ -7,7 +7,6 @@ import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
-import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.ProblemKind;
 import java.util.ArrayList;
@@ -53,7 +52,7 @@ class JoinProblemTest {
         assertThat(problem.kind()).isEqualTo(ProblemKind.NOT_JOINED);
         assertThat(problem.severity()).isEqualTo(Problem.Severity.CRITICAL);
         assertThat(problem.detail()).contains(address(seed) + " rejects it", reason);
-        await("it is listed").until(() -> node.problems().problems().contains(problem));
+        await("it is listed").until(() -> node.diagnostics().problems().contains(problem));
         assertThat(seed.counters().snapshot().get("rejected." + counter)).isPositive();
         assertThat(seed.counters().snapshot().get("rejected.corrupt")).isZero();
         assertThat(later(seed)).isEmpty();
@@ -64,7 +63,8 @@ class JoinProblemTest {
         AtomicReference<Address> seed = new AtomicReference<>(Address.parse(GONE));
         long before = System.nanoTime();
         Node node = start(CONFIG, () -> List.of(seed.get()));
-        await("the seed is known").until(() -> node.explainSeeds().toString().contains(GONE));
+        await("the seed is known")
+                .until(() -> node.diagnostics().explainSeeds().toString().contains(GONE));
 
         assertThat(node.joinProblem(before + PeerSearch.SILENCE.toNanos() - 1)).isEmpty();
         Problem problem = later(node).orElseThrow();
@@ -79,7 +79,7 @@ class JoinProblemTest {
         assertThat(later(node)).isEmpty();
 
         peer.close();
-        await("the peer is dead").until(() -> node.view().peers() == 0);
+        await("the peer is dead").until(() -> node.view.peers() == 0);
         assertThat(later(node)).isEmpty();
     }
 
@@ -87,7 +87,8 @@ class JoinProblemTest {
     @Test
     void aNodeOnLoopbackWhoseSeedIsElsewhereNamesTheBindAddress() {
         Node node = start(CONFIG, () -> List.of(Address.parse("203.0.113.7:7946")));
-        await("the seed is known").until(() -> node.explainSeeds().toString().contains("203.0.113.7"));
+        await("the seed is known")
+                .until(() -> node.diagnostics().explainSeeds().toString().contains("203.0.113.7"));
 
         assertThat(later(node).orElseThrow().detail()).contains("bind.address").doesNotContain("open the port");
     }
@@ -114,12 +115,11 @@ class JoinProblemTest {
     }
 
     private static Address address(Node node) {
-        return node.view().self().address();
+        return node.self().address();
     }
 
     private Node start(NodeConfig config, SeedSource... moreSeeds) {
-        Node node = Node.start(
-                config, Seeds.of(config.seeds(), List.of(moreSeeds)), Network.SOCKETS, List.of(), any -> List.of());
+        Node node = Node.start(config, List.of(moreSeeds), Network.SOCKETS);
         nodes.add(node);
         return node;
     }

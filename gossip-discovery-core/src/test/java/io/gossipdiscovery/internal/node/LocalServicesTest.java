@@ -12,7 +12,7 @@ class LocalServicesTest {
 
     @Test
     void aRegistrationIsInTheCatalogOnReturnAlsoAfterAnInterrupt() {
-        RunningNode node = nodes.start();
+        Node node = nodes.start();
         for (int i = 0; i < 200; i++) {
             boolean isInterrupted = i % 100 == 0;
             if (isInterrupted) {

@@ -24,7 +24,7 @@ class MessagingUnderStrainTest {
     @RegisterExtension
     final Nodes nodes = new Nodes();
 
-    private final RunningNode one = nodes.start();
+    private final Node one = nodes.start();
     private final AtomicInteger received = new AtomicInteger();
     private final AtomicInteger losses = new AtomicInteger();
 
@@ -39,7 +39,7 @@ class MessagingUnderStrainTest {
     @Test
     void aJobThatPublishesAndLeavesAtOnceLosesNothing() {
         countEvents();
-        RunningNode job = nodes.start(one);
+        Node job = nodes.start(one);
 
         for (int i = 0; i < 5_000; i++) {
             job.messaging().publish("test", new byte[20]);
@@ -62,7 +62,7 @@ class MessagingUnderStrainTest {
             }
         };
         // Its event loop sends nothing during the burst.
-        RunningNode publisher = nodes.start(one, slowAtFirst);
+        Node publisher = nodes.start(one, slowAtFirst);
         Nodes.awaitAllKnown(one, publisher);
         publisher.messaging().publish("other", NOTHING);
         isSlow.join();

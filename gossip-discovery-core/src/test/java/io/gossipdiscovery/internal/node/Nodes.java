@@ -25,18 +25,18 @@ public final class Nodes implements AfterEachCallback {
     private final List<GossipDiscovery> nodes = new ArrayList<>();
 
     /** Starts a node without seeds on any free port. */
-    RunningNode start(SwimListener... instruments) {
+    Node start(SwimListener... instruments) {
         return startWith(config -> config, instruments);
     }
 
     /** Starts a node with another one as its seed. */
-    RunningNode start(GossipDiscovery seed, SwimListener... instruments) {
+    Node start(GossipDiscovery seed, SwimListener... instruments) {
         return startWith(config -> config.seeds(seed.self().address().toString()), instruments);
     }
 
-    RunningNode startWith(UnaryOperator<NodeConfig> differences, SwimListener... instruments) {
+    Node startWith(UnaryOperator<NodeConfig> differences, SwimListener... instruments) {
         NodeConfig config = NodeConfig.local().cluster("test").bind("127.0.0.1", 0);
-        return add(RunningNode.start(differences.apply(config), instruments));
+        return add(Node.start(differences.apply(config), instruments));
     }
 
     public <T extends GossipDiscovery> T add(T node) {

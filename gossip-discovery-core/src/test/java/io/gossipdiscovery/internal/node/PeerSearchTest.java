@@ -28,9 +28,9 @@ class PeerSearchTest {
 
     @Test
     void aNodeJoinsThroughASeedFileThatIsWrittenAfterItsStart(@TempDir Path directory) throws IOException {
-        RunningNode one = nodes.start();
+        Node one = nodes.start();
         Path file = directory.resolve("seeds");
-        RunningNode two = nodes.startWith(config -> config.seeds("file:" + file));
+        Node two = nodes.startWith(config -> config.seeds("file:" + file));
         Files.writeString(file, one.self().address().toString());
         awaitAllKnown(one, two);
     }
@@ -44,7 +44,7 @@ class PeerSearchTest {
         String gone = "127.0.0.1:1"; // never assigned as a free port
         try (ServerSocket program = new ServerSocket(0, 1000, InetAddress.getByName("127.0.0.1"))) {
             String silent = "127.0.0.1:" + program.getLocalPort();
-            RunningNode node = nodes.startWith(config -> config.seeds(gone, silent, stranger));
+            Node node = nodes.startWith(config -> config.seeds(gone, silent, stranger));
 
             await("all reasons are known")
                     .untilAsserted(() -> assertThat(node.diagnostics().explainSeeds())
@@ -70,7 +70,7 @@ class PeerSearchTest {
 
     @Test
     void aNodeWithoutPeersRetriesAFailedSeedLookup() {
-        RunningNode one = nodes.start();
+        Node one = nodes.start();
         AtomicInteger calls = new AtomicInteger();
         SeedSource unreliable = () -> {
             if (calls.incrementAndGet() == 1) {
@@ -83,7 +83,7 @@ class PeerSearchTest {
 
     @Test
     void aSourceThatHangsBlocksNeitherStartNorJoinNorClose() {
-        RunningNode one = nodes.start();
+        Node one = nodes.start();
         CountDownLatch called = new CountDownLatch(1);
         CompletableFuture<String> end = new CompletableFuture<>();
         SeedSource hanging = () -> {
@@ -97,7 +97,7 @@ class PeerSearchTest {
         };
         SeedSource known = Seeds.parse(one.self().address().toString());
 
-        RunningNode two = start(hanging, known);
+        Node two = start(hanging, known);
 
         awaitAllKnown(one, two);
         await("it hangs").until(() -> called.getCount() == 0);
@@ -109,14 +109,14 @@ class PeerSearchTest {
 
     @Test
     void aNodeJoinsThroughASeedGivenAsAHostName() {
-        RunningNode one = nodes.start();
+        Node one = nodes.start();
         String seed = "localhost:" + one.self().address().port();
-        RunningNode two = nodes.startWith(config -> config.seeds(seed));
+        Node two = nodes.startWith(config -> config.seeds(seed));
         awaitAllKnown(one, two);
     }
 
-    private RunningNode start(SeedSource... seeds) {
+    private Node start(SeedSource... seeds) {
         NodeConfig config = NodeConfig.local().cluster("test").bind("127.0.0.1", 0);
-        return nodes.add(RunningNode.start(config, List.of(seeds), Network.SOCKETS));
+        return nodes.add(Node.start(config, List.of(seeds), Network.SOCKETS));
     }
 }

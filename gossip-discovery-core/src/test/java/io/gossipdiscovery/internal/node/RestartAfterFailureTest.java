@@ -225,7 +225,7 @@ class RestartAfterFailureTest {
             }
         };
         Seeds seeds = Seeds.parse(List.of(peer.self().address().toString()));
-        return nodes.add(RunningNode.start(
-                NodeConfig.local().cluster("test").bind("127.0.0.1", 0), List.of(seeds), network, failing));
+        return nodes.add(
+                Node.start(NodeConfig.local().cluster("test").bind("127.0.0.1", 0), List.of(seeds), network, failing));
     }
 }

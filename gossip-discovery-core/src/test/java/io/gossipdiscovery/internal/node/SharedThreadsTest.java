@@ -161,7 +161,7 @@ class SharedThreadsTest {
         NodeConfig config = NodeConfig.local().cluster("test").bind("127.0.0.1", 0);
         List<SeedSource> seeds = List.of(blocking, working);
 
-        awaitAllKnown(one, nodes.add(RunningNode.start(config, seeds, Network.SOCKETS)));
+        awaitAllKnown(one, nodes.add(Node.start(config, seeds, Network.SOCKETS)));
     }
 
     /** The event loop compares the names of all subscribers, so a null would fail there. */

@@ -71,13 +71,13 @@ class StartTest {
     void aNodeRefusesAnInstanceThatAllOthersWouldDrop() {
         NodeConfig config = NodeConfig.local().cluster("start").bind("127.0.0.1", 0);
         Instance cloudMetadata = Instance.of("db", "db-1", "169.254.169.254", 80);
-        RunningNode running = nodes.add(RunningNode.start(config));
+        Node running = nodes.add(Node.start(config));
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> running.register(cloudMetadata))
                 .withMessageContaining("link-local");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> RunningNode.startWith(config, self -> List.of(cloudMetadata)))
+                .isThrownBy(() -> Node.startWith(config, self -> List.of(cloudMetadata)))
                 .withMessageContaining("link-local");
         assertThat(running.registered()).isEmpty();
     }
@@ -101,7 +101,7 @@ class StartTest {
         GossipDiscovery one = nodes.start();
         int first = one.self().address().port();
         BindConfig range = NodeConfig.lan().bind().withPorts(first, Math.min(first + 50, 65535));
-        GossipDiscovery two = nodes.add(RunningNode.start(config(range)));
+        GossipDiscovery two = nodes.add(Node.start(config(range)));
         assertThat(two.self().address().port()).isBetween(first + 1, first + 50);
     }
 
@@ -109,7 +109,7 @@ class StartTest {
     void theAdvertisedAddressIdentifiesTheNode() {
         BindConfig behind =
                 NodeConfig.lan().bind().withAdvertisedAddress("127.0.0.5").withAdvertisedPort(4000);
-        GossipDiscovery node = nodes.add(RunningNode.start(config(behind)));
+        GossipDiscovery node = nodes.add(Node.start(config(behind)));
         assertThat(node.self().address()).hasToString("127.0.0.5:4000");
     }
 
@@ -117,7 +117,7 @@ class StartTest {
     void aWildcardNeedsAnAdvertisedAddress() {
         BindConfig all = NodeConfig.lan().bind().withAddress("0.0.0.0").withAdvertisedAddress("127.0.0.1");
         NodeConfig config = config(all).security(it -> it.withMode(SecurityMode.NONE));
-        GossipDiscovery one = nodes.add(RunningNode.start(config));
+        GossipDiscovery one = nodes.add(Node.start(config));
         GossipDiscovery two = nodes.start(one);
         Nodes.awaitAllKnown(one, two);
     }
@@ -159,7 +159,7 @@ class StartTest {
                 "http://host:7946"
             })
     void aMalformedSeedIsRefused(String seed) {
-        assertThatThrownBy(() -> RunningNode.start(NodeConfig.lan().seeds(seed)))
+        assertThatThrownBy(() -> Node.start(NodeConfig.lan().seeds(seed)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("'" + seed + "'");
     }
@@ -171,7 +171,7 @@ class StartTest {
     }
 
     private static StartFailedException refusal(NodeConfig config) {
-        return catchThrowableOfType(StartFailedException.class, () -> RunningNode.start(config));
+        return catchThrowableOfType(StartFailedException.class, () -> Node.start(config));
     }
 
     private static NodeConfig config(BindConfig bind) {

@@ -98,7 +98,7 @@ class StrainedJvmTest {
 
     @Test
     void aNodeWorksAgainAfterTheHeapWasFull() throws Exception {
-        RunningNode peer = nodes.start();
+        Node peer = nodes.start();
         // Shows that the other node registers its instance, receives packets and learns of changes.
         peer.messaging().respond("register if you list me", name -> {
             String id = new String(name, StandardCharsets.UTF_8);
@@ -143,7 +143,7 @@ class StrainedJvmTest {
     @Tag("linux")
     @EnabledOnOs(value = OS.LINUX, disabledReason = "The test relies on the ulimit of Linux")
     void aNodeSurvivesARealLimitOfThreads() throws Exception {
-        RunningNode peer = nodes.start();
+        Node peer = nodes.start();
         peer.messaging().subscribe("starved", any -> peer.register(Nodes.instance("new", "1")));
         String limit = "ulimit -v 12000000 && MALLOC_ARENA_MAX=1 JDK_JAVA_OPTIONS=-Xss256m exec \"$@\"";
         run(List.of("sh", "-c", limit, "sh"), FewThreads.class, "-Xmx32m", peer);
@@ -161,11 +161,11 @@ class StrainedJvmTest {
         run(Churn.class, "-Xmx64m", nodes.start());
     }
 
-    private void run(Class<?> main, String option, RunningNode seed) throws Exception {
+    private void run(Class<?> main, String option, Node seed) throws Exception {
         run(List.of(), main, option, seed);
     }
 
-    private void run(List<String> launcher, Class<?> main, String option, RunningNode seed) throws Exception {
+    private void run(List<String> launcher, Class<?> main, String option, Node seed) throws Exception {
         Path output = folder.resolve("output");
         List<String> command = new ArrayList<>(launcher);
         Collections.addAll(
@@ -194,14 +194,14 @@ class StrainedJvmTest {
         }
     }
 
-    private static RunningNode start(String seed) {
-        return RunningNode.start(
+    private static Node start(String seed) {
+        return Node.start(
                 NodeConfig.local().cluster("test").bind("127.0.0.1", 0).seeds(seed));
     }
 
     static final class Strangers {
         public static void main(String[] arguments) throws Exception {
-            RunningNode node = start(arguments[0]);
+            Node node = start(arguments[0]);
             Address address = node.self().address();
             byte[] frame = Frame.PACKET.wrap(ByteBuffer.allocate(256 * 1024)).array();
             List<Socket> sockets = new ArrayList<>();
@@ -235,7 +235,7 @@ class StrainedJvmTest {
     /** Netty's global executor has a thread that would delay the end of the JVM. */
     static final class Closing {
         public static void main(String[] arguments) throws Exception {
-            RunningNode node = start(arguments[0]);
+            Node node = start(arguments[0]);
             await("it has used TCP").until(() -> node.diagnostics().counters().get("lifelines.opened") > 0);
             node.close();
             assertThat(Thread.getAllStackTraces().keySet())
@@ -248,7 +248,7 @@ class StrainedJvmTest {
     static final class FewFiles {
         public static void main(String[] arguments) throws Exception {
             NodeConfig config = NodeConfig.local().cluster("test");
-            try (RunningNode first = RunningNode.start(config)) {
+            try (Node first = Node.start(config)) {
                 // Loads the classes of a start and of its failure, which needs file descriptors.
                 NodeConfig taken =
                         config.bind("127.0.0.1", first.self().address().port());
@@ -276,7 +276,7 @@ class StrainedJvmTest {
 
         private static Reason failureOfStart(NodeConfig config) {
             try {
-                RunningNode.start(config).close();
+                Node.start(config).close();
                 return null;
             } catch (StartFailedException e) {
                 return e.reason();
@@ -289,7 +289,7 @@ class StrainedJvmTest {
             for (int i = 0; i < 2; i++) {
                 ForkJoinPool.commonPool().execute(new Semaphore(0)::acquireUninterruptibly);
             }
-            RunningNode node = start(arguments[0]);
+            Node node = start(arguments[0]);
             node.joined().get(30, TimeUnit.SECONDS);
             node.register(Nodes.instance("strained", "1"));
             node.awaitVisible(1, LONG).get(30, TimeUnit.SECONDS);
@@ -306,7 +306,7 @@ class StrainedJvmTest {
         private static Object[] ballast;
 
         public static void main(String[] arguments) {
-            RunningNode node = start(arguments[0]);
+            Node node = start(arguments[0]);
             node.register(Nodes.instance("strained", "1"));
             awaitWorking(node, "before");
             for (int round = 0; round < 2; round++) {
@@ -331,7 +331,7 @@ class StrainedJvmTest {
             ballast = null;
         }
 
-        private static void awaitWorking(RunningNode node, String service) {
+        private static void awaitWorking(Node node, String service) {
             await("the node learns of " + service).until(() -> {
                 try {
                     node.messaging()
@@ -371,7 +371,7 @@ class StrainedJvmTest {
 
     static final class FewThreads {
         public static void main(String[] arguments) throws Exception {
-            RunningNode node = start(arguments[0]);
+            Node node = start(arguments[0]);
             NodeId first = node.self();
             Set<String> watched = ConcurrentHashMap.newKeySet();
             node.watch(catalog -> watched.addAll(catalog.services()));
@@ -436,7 +436,7 @@ class StrainedJvmTest {
             };
             NodeConfig config =
                     NodeConfig.local().cluster("test").bind("127.0.0.1", 0).seeds(List.of());
-            RunningNode node = RunningNode.start(config, List.of(), network, failing);
+            Node node = Node.start(config, List.of(), network, failing);
             NodeId first = node.self();
             ManagementFactory.getThreadMXBean().getThreadCount(); // opens the JDK's libraries
             int before = openFiles();
@@ -521,9 +521,9 @@ class StrainedJvmTest {
                 .with(Setting.FORGET_AFTER, Duration.ofSeconds(10));
 
         public static void main(String[] arguments) {
-            RunningNode node = RunningNode.start(CONFIG.seeds(List.of()));
+            Node node = Node.start(CONFIG.seeds(List.of()));
             for (int i = 1; i < STAYING; i++) {
-                RunningNode.start(CONFIG.seeds(node.self().address().toString()));
+                Node.start(CONFIG.seeds(node.self().address().toString()));
             }
             node.watch(catalog -> {});
             batch(node);
@@ -537,10 +537,9 @@ class StrainedJvmTest {
             assertThat(growth).isLessThan(STAYING * PODS * BYTES_PER_POD);
         }
 
-        private static void batch(RunningNode node) {
+        private static void batch(Node node) {
             for (int i = 0; i < PODS; i++) {
-                RunningNode pod =
-                        RunningNode.start(CONFIG.seeds(node.self().address().toString()));
+                Node pod = Node.start(CONFIG.seeds(node.self().address().toString()));
                 String id = "pod-" + pod.self().generation();
                 pod.register(Instance.of(
                         "orders", id, "127.0.0.1", pod.self().address().port()));

@@ -14,16 +14,16 @@ class UnreachableInstancesTest {
 
     @Test
     void aCallerReportsAnUnreachableInstanceToItsNode() {
-        RunningNode stock = nodes.start();
-        RunningNode cart = nodes.start(stock);
+        Node stock = nodes.start();
+        Node cart = nodes.start(stock);
         Instance wrong = Instance.of("stock", "1", "10.9.9.9", 1);
         stock.register(wrong);
         stock.register(instance("stock", "2"));
         Nodes.awaitListed(cart, "stock", "1", "2");
         assertThat(stock.diagnostics().unreachableInstances()).isEmpty();
 
-        cart.diagnostics().reportUnreachable(stock.self(), Instance.of("stock", "9", "1.2.3.4", 5));
-        cart.diagnostics().reportUnreachable(stock.self(), wrong);
+        cart.callers().reportUnreachable(stock.self(), Instance.of("stock", "9", "1.2.3.4", 5));
+        cart.callers().reportUnreachable(stock.self(), wrong);
         await("stock knows")
                 .until(() -> !stock.diagnostics().unreachableInstances().isEmpty());
         assertThat(stock.diagnostics().unreachableInstances()).containsExactly(wrong);

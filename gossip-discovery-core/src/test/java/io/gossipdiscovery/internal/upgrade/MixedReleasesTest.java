@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.node.Nodes;
-import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.history.IncompatiblePeerLogger;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
@@ -57,8 +57,8 @@ class MixedReleasesTest {
 
     @Test
     void anEncryptedClusterWorksWithALaterRelease() throws IOException {
-        RunningNode old = start(KEY, Network.SOCKETS);
-        RunningNode later = start(KEY, pretending(new WireVersions(1, 2), KEY), address(old));
+        Node old = start(KEY, Network.SOCKETS);
+        Node later = start(KEY, pretending(new WireVersions(1, 2), KEY), address(old));
         old.register(Nodes.instance("orders", "old"));
         later.register(Nodes.instance("orders", "later"));
 
@@ -75,8 +75,8 @@ class MixedReleasesTest {
     @ValueSource(booleans = {true, false})
     void aConflictIsLoggedOnceOnBothSides(boolean hasKey) {
         String key = hasKey ? KEY : "plain";
-        RunningNode seed = start(key, pretending(LATER, key));
-        RunningNode joiner = start(key, pretending(LATER, key), address(seed));
+        Node seed = start(key, pretending(LATER, key));
+        Node joiner = start(key, pretending(LATER, key), address(seed));
 
         await("several packets").until(() -> count(seed, "version") > 2 && count(joiner, "version") > 2);
 
@@ -85,13 +85,13 @@ class MixedReleasesTest {
                         "Cannot exchange packets with " + address(seed) + ": " + CONFLICT,
                         "Cannot exchange packets with " + address(joiner) + ": " + CONFLICT);
         assertThat(joiner.diagnostics().explainSeeds()).containsExactly(address(seed) + " (" + CONFLICT + ")");
-        assertThat(seed.diagnostics().activity().rejections())
+        assertThat(seed.history().activity().rejections())
                 .anyMatch(it -> it.reason().equals("VERSION"));
     }
 
     @Test
     void aStrangerCannotCauseAConflict() throws IOException {
-        RunningNode node = start(KEY, Network.SOCKETS);
+        Node node = start(KEY, Network.SOCKETS);
         ByteBuffer plain = write(new Packet.Header(2, LATER, STRANGER, 0), new Message.Ping(1, 1, 0));
         PacketWriter writer = new PacketWriter(CLUSTER, 1400);
         writer.begin(STRANGER, 0, new Message.Ping(1, 1, 0));
@@ -188,8 +188,8 @@ class MixedReleasesTest {
         return new PacketReader(CLUSTER).read(TransportKind.TCP, STRANGER.address(), packet);
     }
 
-    private RunningNode start(String key, Network network, String... seeds) {
-        return nodes.add(RunningNode.start(
+    private Node start(String key, Network network, String... seeds) {
+        return nodes.add(Node.start(
                 config(key).seeds(seeds), List.of(), network, new IncompatiblePeerLogger(log::add, System::nanoTime)));
     }
 
@@ -202,11 +202,11 @@ class MixedReleasesTest {
         return new PacketCipher(CLUSTER, KeyRing.parse(List.of(key), CLUSTER), new SecureRandom());
     }
 
-    private static String address(RunningNode node) {
+    private static String address(Node node) {
         return node.self().address().toString();
     }
 
-    private static long count(RunningNode node, String reason) {
+    private static long count(Node node, String reason) {
         return node.diagnostics().counters().get("rejected." + reason);
     }
 }

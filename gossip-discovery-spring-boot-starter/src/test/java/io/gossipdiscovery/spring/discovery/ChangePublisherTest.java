@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
@@ -50,7 +50,7 @@ class ChangePublisherTest {
         NodeConfig config = NodeConfig.local()
                 .cluster(single.node.cluster())
                 .seeds(single.node.discovery().self().address().toString());
-        try (GossipDiscovery other = RunningNode.start(config)) {
+        try (GossipDiscovery other = Node.start(config)) {
             await().atMost(LIMIT).until(() -> members().size() == 1);
             await().atMost(LIMIT).until(() -> other.members().size() == 2);
             other.leave(LIMIT);

@@ -12,7 +12,7 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -66,7 +66,7 @@ final class Cluster implements AutoCloseable {
     /** The application has a filter that excludes the instances of this version. */
     static final String FILTERED_VERSION = "0.0.1";
 
-    private final Map<String, RunningNode> members = new HashMap<>();
+    private final Map<String, Node> members = new HashMap<>();
     private final ScheduledExecutorService calls = Executors.newSingleThreadScheduledExecutor();
     private final int network;
     private final boolean hasCalls;
@@ -140,7 +140,7 @@ final class Cluster implements AutoCloseable {
 
     /** Lets an instance announce a management port, as one with a cluster page does. */
     void addPage(String id, int port) {
-        RunningNode member = members.get(id);
+        Node member = members.get(id);
         member.register(member.registered().get(0).withMetadata("management.port", String.valueOf(port)));
     }
 
@@ -165,7 +165,7 @@ final class Cluster implements AutoCloseable {
                 .key(KEY)
                 .bind(instance.host(), 7946)
                 .labels(Map.of("zone", ZONES.get(zone)));
-        RunningNode member = application.getBean(NodeStarter.class).start(config, () -> List.of(Address.parse(seed)));
+        Node member = application.getBean(NodeStarter.class).start(config, () -> List.of(Address.parse(seed)));
         if (withCalls) {
             NodeCalls.of(member);
         }
@@ -184,9 +184,9 @@ final class Cluster implements AutoCloseable {
 
     /** Lets the member of an instance find no instance of a service for a call, until the cluster is closed. */
     void keepMissing(String id, String service) {
-        RunningNode member = members.get(id);
+        Node member = members.get(id);
         calls.scheduleAtFixedRate(
-                () -> member.diagnostics().missingServices().add(service, Found.NOWHERE, Instant.now()),
+                () -> member.callers().missingServices().add(service, Found.NOWHERE, Instant.now()),
                 0,
                 1,
                 TimeUnit.SECONDS);
@@ -251,7 +251,7 @@ final class Cluster implements AutoCloseable {
             call.accept(System.nanoTime() - age * pause.toNanos());
         }
         calls.scheduleAtFixedRate(() -> call.accept(System.nanoTime()), 0, pause.toMillis(), TimeUnit.MILLISECONDS);
-        members.get(id).diagnostics().add(new NamedBalancer(service, balancer));
+        members.get(id).callers().add(new NamedBalancer(service, balancer));
     }
 
     /**
@@ -278,11 +278,11 @@ final class Cluster implements AutoCloseable {
             age -= (long) (pause * (1 + 0.2 * Math.sin(age / 2e3 / pause)));
         }
         calls.scheduleAtFixedRate(() -> call.accept(System.nanoTime()), 0, pause, TimeUnit.NANOSECONDS);
-        members.get(id).diagnostics().add(new NamedBalancer(service, balancer));
+        members.get(id).callers().add(new NamedBalancer(service, balancer));
     }
 
     void callWithoutCounting(String id, String service) {
-        members.get(id).diagnostics().add(new PlainCaller(service));
+        members.get(id).callers().add(new PlainCaller(service));
     }
 
     /** Calls a service as Spring's own load balancer does, without counting. */
@@ -309,11 +309,11 @@ final class Cluster implements AutoCloseable {
         Balancer<CatalogEntry> balancer = newBalancer(id, service);
         long now = System.nanoTime();
         balancer.start(balancer.pick(List.of(), now).orElseThrow(), now);
-        members.get(id).diagnostics().add(new NamedBalancer(service, balancer));
+        members.get(id).callers().add(new NamedBalancer(service, balancer));
     }
 
     private Balancer<CatalogEntry> newBalancer(String id, String service) {
-        RunningNode member = members.get(id);
+        Node member = members.get(id);
         await(node -> member.catalog().all(service).size()
                 == node.catalog().all(service).size());
         Balancer<CatalogEntry> balancer =
@@ -336,18 +336,18 @@ final class Cluster implements AutoCloseable {
                         .collect(Collectors.toSet()));
     }
 
-    private RunningNode node() {
+    private Node node() {
         return application.getBean(NodeLifecycle.class).discovery();
     }
 
     /** Lets the member of an instance announce a problem of its own. An empty detail ends it. */
     void announce(String id, ProblemKind kind, String detail) {
-        members.get(id).diagnostics().announce(kind, Optional.of(detail).filter(it -> !it.isEmpty()));
+        members.get(id).announce(kind, Optional.of(detail).filter(it -> !it.isEmpty()));
     }
 
     /** Changes the status of an instance. */
     void announce(String id, InstanceStatus status) {
-        RunningNode member = members.get(id);
+        Node member = members.get(id);
         member.register(member.registered().get(0).withStatus(status));
     }
 
@@ -358,7 +358,7 @@ final class Cluster implements AutoCloseable {
 
     /** Adds a fact to the settings of an instance's member. */
     void addFact(String id, String name, String value) {
-        members.get(id).diagnostics().addSetting(name, value);
+        members.get(id).addSetting(name, value);
     }
 
     /** Stops the member of an instance as a normal shutdown does. */
@@ -383,25 +383,25 @@ final class Cluster implements AutoCloseable {
     void awaitAgreement() {
         await(node -> {
             members.values().stream()
-                    .filter(RunningNode::isRunning)
+                    .filter(Node::isRunning)
                     .forEach(member -> member.checkNow(node.self().address()));
             return node.members().stream()
                     .filter(it -> it.status().isLive() && !it.id().equals(node.self()))
-                    .allMatch(it -> TRUE.equals(node.diagnostics()
+                    .allMatch(it -> TRUE.equals(node.history()
                             .explain(it.id().address())
                             .agreement()
                             .isSame()));
         });
     }
 
-    private void await(Predicate<RunningNode> condition) {
+    private void await(Predicate<Node> condition) {
         Awaitility.await().atMost(LIMIT).until(() -> condition.test(node()));
     }
 
     @Override
     public void close() {
         calls.shutdownNow();
-        members.values().forEach(RunningNode::close);
+        members.values().forEach(Node::close);
         application.close();
     }
 

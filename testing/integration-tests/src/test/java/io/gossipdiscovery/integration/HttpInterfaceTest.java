@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.util.HashMap;
@@ -96,7 +96,7 @@ class HttpInterfaceTest {
     /** Repeats {@link MissingServiceTest} with groups of HTTP interface clients, which Spring Boot 3 lacks. */
     @Test
     void anotherNodeNamesACalledServiceUntilItJoins() {
-        try (RunningNode observer = RunningNode.start(NodeConfig.local()
+        try (Node observer = Node.start(NodeConfig.local()
                 .cluster(caller.getBean(GossipNode.class).cluster())
                 .seeds(caller.getBean(GossipNode.class)
                         .discovery()

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.problems.MissingServiceTracker;
 import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
 import io.gossipdiscovery.model.Instance;
@@ -30,7 +30,7 @@ class MissingServiceTest {
                 Applications.LOAD_BALANCER
             })
     void anotherNodeNamesACalledServiceUntilItJoins(String mode) {
-        try (RunningNode observer = RunningNode.start(NodeConfig.local().cluster("test-" + UUID.randomUUID()));
+        try (Node observer = Node.start(NodeConfig.local().cluster("test-" + UUID.randomUUID()));
                 Callers callers = new Callers(
                         mode,
                         "gossip.discovery.cluster=" + observer.cluster(),
@@ -53,10 +53,8 @@ class MissingServiceTest {
             assertEachCallerRecords(callers, Found.IN_OTHER_REGISTRY);
 
             assertThat(callers.nodes())
-                    .allSatisfy(node -> assertThat(((RunningNode) node)
-                                    .diagnostics()
-                                    .missingServices()
-                                    .toAnnounce(node.catalog(), Instant.now()))
+                    .allSatisfy(node -> assertThat(
+                                    ((Node) node).callers().missingServices().toAnnounce(node.catalog(), Instant.now()))
                             .isEmpty());
         }
     }
@@ -64,9 +62,8 @@ class MissingServiceTest {
     private static void assertEachCallerRecords(Callers callers, Found expected) {
         assertThat(callers.byName).isNotEmpty();
         callers.byName.forEach((name, caller) -> {
-            RunningNode node =
-                    (RunningNode) caller.application().getBean(GossipNode.class).discovery();
-            MissingServiceTracker missing = node.diagnostics().missingServices();
+            Node node = (Node) caller.application().getBean(GossipNode.class).discovery();
+            MissingServiceTracker missing = node.callers().missingServices();
             missing.add(SERVICE, Found.BY_GOSSIP, Instant.now()); // forgets the previous caller
 
             assertThat(caller.succeeds("http", "GET", "")).as(name).isEqualTo(expected != Found.NOWHERE);
@@ -81,7 +78,7 @@ class MissingServiceTest {
     }
 
     /** Waits until the diagnosis has exactly these calls to missing services, each as "shop calls stock". */
-    static void awaitReported(RunningNode observer, String... calls) {
+    static void awaitReported(Node observer, String... calls) {
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(observer.diagnostics().diagnose().problems().stream()
                                 .filter(it -> it.kind() == ProblemKind.MISSING_SERVICE)

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
@@ -26,7 +26,7 @@ class UnansweredCallTest {
     void theNodeProbesTheInstanceWhileTheCallIsStillWaiting(String mode) throws IOException {
         // By themselves, the callers' nodes probe only once a minute.
         try (Backend backend = Backend.plain();
-                RunningNode store = RunningNode.start(NodeConfig.local().cluster("test-" + UUID.randomUUID()));
+                Node store = Node.start(NodeConfig.local().cluster("test-" + UUID.randomUUID()));
                 Callers callers = new Callers(
                         mode,
                         "gossip.discovery.probe.interval=1m",

@@ -4,7 +4,7 @@ import static java.util.concurrent.CompletableFuture.runAsync;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.network.Event.Kind;
 import java.io.BufferedReader;
@@ -83,7 +83,7 @@ final class Agent {
 
     private void warm(int node) {
         NodeConfig config = config(node).cluster("warm");
-        try (GossipDiscovery discovery = RunningNode.start(config)) {
+        try (GossipDiscovery discovery = Node.start(config)) {
             discovery.register(instance(node, "warm"));
         }
         reporter(node).report(Kind.WARM, 0, 0);
@@ -104,7 +104,7 @@ final class Agent {
         }
         EventReporter reporter = reporter(node);
         reporter.report(Kind.STARTING, 0, 0);
-        GossipDiscovery discovery = RunningNode.start(config(node), reporter);
+        GossipDiscovery discovery = Node.start(config(node), reporter);
         Started running = new Started(discovery, reporter);
         nodes.put(node, running);
         discovery.register(instance(node, "first"));

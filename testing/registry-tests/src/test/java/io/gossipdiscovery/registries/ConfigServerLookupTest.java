@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.configserver.ConfigServerLookup;
@@ -32,7 +32,7 @@ class ConfigServerLookupTest {
 
     @Test
     void aSeedThatDoesNotAnswerAtFirstIsAskedAgainWithinTheJoinTimeout() throws IOException {
-        try (GossipDiscovery node = RunningNode.start(
+        try (GossipDiscovery node = Node.start(
                         ConfigMapping.toConfig(settings(cluster, "bind.port=0", "seeds="), new InetUtilsProperties()));
                 ServerSocket seed = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             seed.setSoTimeout((int) LIMIT.toMillis());

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.netflix.eureka.registry.PeerAwareInstanceRegistry;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.processes.ChildProcess;
 import io.gossipdiscovery.registries.clients.Programs;
 import java.nio.file.Path;
@@ -108,7 +108,7 @@ final class Servers implements AutoCloseable {
 
     private GossipDiscovery seed() {
         if (seed == null) {
-            seed = RunningNode.start(NodeConfig.local().cluster(cluster));
+            seed = Node.start(NodeConfig.local().cluster(cluster));
         }
         return seed;
     }

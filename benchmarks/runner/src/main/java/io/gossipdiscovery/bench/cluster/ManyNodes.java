@@ -6,7 +6,7 @@ import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -84,7 +84,7 @@ final class ManyNodes {
         for (int number = first; number < first + count; number++) {
             InstanceCount instances = new InstanceCount();
             counts.add(instances);
-            nodes.add(RunningNode.start(config.bind(HOST, SEED_PORT + number), instances));
+            nodes.add(Node.start(config.bind(HOST, SEED_PORT + number), instances));
             register("app-" + number);
             RealCluster.pause(START_PAUSE);
         }
@@ -94,7 +94,7 @@ final class ManyNodes {
     /** Starts a node with the default settings and a key. Node 0 is the seed. */
     static GossipDiscovery startNode(int number, SwimListener... listeners) {
         NodeConfig config = NodeConfig.lan().key(KEY).seeds(HOST + ":" + SEED_PORT);
-        return RunningNode.start(config.bind(HOST, SEED_PORT + number), listeners);
+        return Node.start(config.bind(HOST, SEED_PORT + number), listeners);
     }
 
     private static NodeConfig tunedFor(int clusterSize) {

@@ -9,7 +9,7 @@ import io.gossipdiscovery.bridge.internal.access.Tokens;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -121,7 +121,7 @@ class BridgeSecurityTest {
 
     @Test
     void aPortThatIsInUseStopsTheStart() throws IOException {
-        try (RunningNode node = node();
+        try (Node node = node();
                 ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             BridgeConfig config = BridgeConfig.create().withPort(Api.CONSUL, "" + other.getLocalPort());
 
@@ -142,7 +142,7 @@ class BridgeSecurityTest {
         tls.init(null, trust.getTrustManagers(), null);
         HttpClient client = HttpClient.newBuilder().sslContext(tls).build();
 
-        try (RunningNode node = node();
+        try (Node node = node();
                 Bridge bridge = Bridge.start(node, config)) {
             String url =
                     "://127.0.0.1:" + bridge.addresses().get(Api.PROMETHEUS).getPort() + "/prometheus";
@@ -167,7 +167,7 @@ class BridgeSecurityTest {
         return Files.writeString(folder.resolve("tokens"), text);
     }
 
-    private static RunningNode node() {
-        return RunningNode.start(NodeConfig.local().bind("127.0.0.1", 0));
+    private static Node node() {
+        return Node.start(NodeConfig.local().bind("127.0.0.1", 0));
     }
 }

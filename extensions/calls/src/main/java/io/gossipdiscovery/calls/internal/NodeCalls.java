@@ -4,8 +4,8 @@ import io.gossipdiscovery.calls.internal.diagnosis.CallDiagnoser;
 import io.gossipdiscovery.calls.internal.diagnosis.CallSurvey;
 import io.gossipdiscovery.calls.internal.metrics.CallReport;
 import io.gossipdiscovery.internal.node.CallsModule;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.node.ReadOnlyRequest;
-import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.internal.report.SharedResult;
 import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.model.Member;
@@ -29,14 +29,14 @@ public final class NodeCalls implements CallsModule {
     /** The name of the query that a node answers with its {@link CallReport}. */
     static final String QUERY = "gossip-discovery.calls";
 
-    private final RunningNode node;
+    private final Node node;
     private final LocalCalls local;
     private final SharedResult<Diagnosis> surveyed = new SharedResult<>(() -> survey().thenApply(this::evaluate));
     private volatile Consumer<NamedBalancer> onBalancer = any -> {};
 
-    private NodeCalls(RunningNode node) {
+    private NodeCalls(Node node) {
         this.node = node;
-        local = new LocalCalls(node.diagnostics().callers());
+        local = new LocalCalls(node.callers().list());
         node.messaging()
                 .respond(
                         QUERY,
@@ -46,8 +46,8 @@ public final class NodeCalls implements CallsModule {
     }
 
     /** Returns the calls of a node. From the first call on, the node reports them to other members. */
-    public static NodeCalls of(RunningNode node) {
-        return (NodeCalls) node.diagnostics().addCalls(() -> new NodeCalls(node));
+    public static NodeCalls of(Node node) {
+        return (NodeCalls) node.addCalls(() -> new NodeCalls(node));
     }
 
     public LocalCalls local() {
@@ -56,7 +56,7 @@ public final class NodeCalls implements CallsModule {
 
     /** Adds a load balancer to the node until the subscription is closed. Its counts are kept after that. */
     public Subscription add(NamedBalancer balancer) {
-        Subscription added = node.diagnostics().add(balancer);
+        Subscription added = node.callers().add(balancer);
         onBalancer.accept(balancer);
         return () -> {
             added.close();
@@ -67,7 +67,7 @@ public final class NodeCalls implements CallsModule {
     /** Sets a listener that is called at least once for each load balancer, including those that were added earlier. */
     public void setBalancerListener(Consumer<NamedBalancer> listener) {
         onBalancer = listener;
-        NamedBalancer.among(node.diagnostics().callers()).forEach(listener);
+        NamedBalancer.among(node.callers().list()).forEach(listener);
     }
 
     @Override
@@ -89,7 +89,7 @@ public final class NodeCalls implements CallsModule {
     }
 
     private Diagnosis diagnose(@Nullable Diagnosis ofCalls) {
-        return new CallDiagnoser(node.catalog(), node.diagnostics().terminatedInstances())
+        return new CallDiagnoser(node.catalog(), node.history().terminatedInstances())
                 .diagnose(
                         node.diagnostics().discoveryProblems(),
                         ofCalls,
@@ -98,7 +98,7 @@ public final class NodeCalls implements CallsModule {
 
     private Diagnosis evaluate(CallSurvey survey) {
         Diagnosis result = survey.evaluate();
-        result.problems().stream().filter(it -> it.kind().isAboutCalls()).forEach(node.diagnostics()::callsFail);
+        result.problems().stream().filter(it -> it.kind().isAboutCalls()).forEach(node.history()::callsFail);
         return result;
     }
 

@@ -7,7 +7,7 @@ import io.gossipdiscovery.calls.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.CallsModule;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.calls.CallGraph;
 import io.gossipdiscovery.internal.report.calls.CallGraph.Gap;
 import io.gossipdiscovery.internal.report.calls.CallGraph.Missing;
@@ -28,18 +28,18 @@ class CallGraphTest {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
-    private final List<RunningNode> nodes = new ArrayList<>();
+    private final List<Node> nodes = new ArrayList<>();
 
     @AfterEach
     void close() {
-        nodes.forEach(RunningNode::close);
+        nodes.forEach(Node::close);
     }
 
     @Test
     @Tag("slow")
     void anyNodeDiagnosesFailingCallsButOnlyTheCallerListsThemAsItsProblem() {
-        RunningNode stock = startWithModule();
-        RunningNode job = startWithModule();
+        Node stock = startWithModule();
+        Node job = startWithModule();
         awaitLabels(2);
         NodeCalls.of(job).local().setApplication("job");
         Balancer<String> balancer = new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
@@ -59,14 +59,14 @@ class CallGraphTest {
         assertThat(found.callGraph().missing()).isEmpty();
         assertThat(stock.diagnostics().problems()).isEmpty();
         job.diagnostics().diagnose();
-        for (RunningNode node : List.of(stock, job)) {
+        for (Node node : List.of(stock, job)) {
             await("the history has the outage").until(() -> !outages(node).isEmpty());
             assertThat(outages(node)).containsExactly("stock");
         }
     }
 
-    private static List<String> outages(RunningNode node) {
-        return node.diagnostics().history().stream()
+    private static List<String> outages(Node node) {
+        return node.history().entries().stream()
                 .filter(it -> it.kind() == HistoryEntry.Kind.CALLS_FAILED)
                 .map(HistoryEntry::service)
                 .toList();
@@ -74,9 +74,9 @@ class CallGraphTest {
 
     @Test
     void membersThatHangOrSendInvalidDataAreMissingButThoseWithoutTheModuleAreNot() {
-        RunningNode asking = startWithModule();
-        RunningNode hanging = startWithModule();
-        RunningNode nonsense = startWithModule();
+        Node asking = startWithModule();
+        Node hanging = startWithModule();
+        Node nonsense = startWithModule();
         start();
         awaitLabels(3);
         CompletableFuture<byte[]> never = new CompletableFuture<>();
@@ -93,8 +93,8 @@ class CallGraphTest {
 
     @Test
     void aMemberWithoutTheModuleIsNoProblemAndDiagnosesOnlyDiscovery() {
-        RunningNode counting = startWithModule();
-        RunningNode plain = start();
+        Node counting = startWithModule();
+        Node plain = start();
         plain.register(Instance.of("stock", "stock-1", "127.0.0.1", 8080));
         awaitLabels(1);
         await().atMost(LIMIT).until(() -> !counting.catalog().all("stock").isEmpty());
@@ -103,20 +103,20 @@ class CallGraphTest {
         assertThat(plain.diagnostics().diagnose()).isEqualTo(new Diagnosis(List.of(), null));
     }
 
-    private static Missing missing(RunningNode node, Gap gap) {
+    private static Missing missing(Node node, Gap gap) {
         String name = node.self().address().toString();
         return new Missing(name, name, gap);
     }
 
-    private RunningNode startWithModule() {
-        RunningNode node = start();
+    private Node startWithModule() {
+        Node node = start();
         NodeCalls.of(node);
         return node;
     }
 
-    private RunningNode start() {
+    private Node start() {
         NodeConfig config = NodeConfig.local().cluster("calls").bind("127.0.0.1", 0);
-        RunningNode node = RunningNode.start(
+        Node node = Node.start(
                 nodes.isEmpty()
                         ? config
                         : config.seeds(nodes.get(0).self().address().toString()));
@@ -126,7 +126,7 @@ class CallGraphTest {
 
     /** Waits until each node knows all members, of which so many have the module. */
     private void awaitLabels(int count) {
-        for (RunningNode node : nodes) {
+        for (Node node : nodes) {
             await().atMost(LIMIT)
                     .until(() -> node.members().size() == nodes.size()
                             && node.members().stream().filter(CallsModule::isIn).count() == count);

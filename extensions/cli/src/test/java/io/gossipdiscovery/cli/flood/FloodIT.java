@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.cli.flood.AgentProcess.Port;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -64,13 +64,13 @@ class FloodIT {
             Map.entry("git-commit", "9fceb02"),
             Map.entry("description", "x".repeat(500)));
 
-    private final RunningNode member =
-            RunningNode.start(NodeConfig.local().bind("127.0.0.1", 0).key(AgentProcess.CLUSTER_KEY));
+    private final Node member =
+            Node.start(NodeConfig.local().bind("127.0.0.1", 0).key(AgentProcess.CLUSTER_KEY));
 
     @TempDir
     private Path folder;
 
-    private final List<RunningNode> stockNodes = new ArrayList<>();
+    private final List<Node> stockNodes = new ArrayList<>();
 
     private AgentProcess agent;
 
@@ -82,7 +82,7 @@ class FloodIT {
         System.out.println(agent.log());
         agent.close();
         member.close();
-        stockNodes.forEach(RunningNode::close);
+        stockNodes.forEach(Node::close);
     }
 
     @Test
@@ -116,14 +116,13 @@ class FloodIT {
 
     /** Spreads the instances over several nodes, because the metadata of one node is limited to 64 kB. */
     private void registerStock(int count, int perNode, Map<String, String> metadata) {
-        NodeConfig config =
-                member.diagnostics().config().seeds(member.self().address().toString());
+        NodeConfig config = member.config().seeds(member.self().address().toString());
         for (int first = 0; first < count; first += perNode) {
             List<Instance> instances = IntStream.range(first, Math.min(first + perNode, count))
                     .mapToObj(i -> Instance.of("stock", "stock-" + i, "127.1." + i / 250 + "." + i % 250, 8080)
                             .withMetadata(metadata))
                     .toList();
-            stockNodes.add(RunningNode.startWith(config, any -> instances));
+            stockNodes.add(Node.startWith(config, any -> instances));
         }
     }
 

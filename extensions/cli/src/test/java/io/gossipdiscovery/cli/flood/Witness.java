@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.cli.flood.AgentProcess.Port;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,10 +25,10 @@ final class Witness {
     static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final AgentProcess agent;
-    private final RunningNode member;
+    private final Node member;
     private int rounds;
 
-    Witness(AgentProcess agent, RunningNode member) {
+    Witness(AgentProcess agent, Node member) {
         this.agent = agent;
         this.member = member;
     }

@@ -5,7 +5,7 @@ import io.gossipdiscovery.calls.internal.NamedBalancer;
 import io.gossipdiscovery.calls.internal.NodeCalls;
 import io.gossipdiscovery.calls.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.catalog.Target;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.routing.Candidate;
@@ -52,7 +52,7 @@ final class GossipPolicy extends LoadBalancer {
     private boolean isUpdating;
 
     /** The node whose diagnostics currently monitor this channel for failing calls, or null. */
-    private @Nullable RunningNode watchedBy;
+    private @Nullable Node watchedBy;
 
     private List<Subscription> watches = List.of();
 
@@ -89,7 +89,7 @@ final class GossipPolicy extends LoadBalancer {
         isUpdating = false;
         update();
         if (watchedBy != null && !candidates.isEmpty()) {
-            watchedBy.diagnostics().missingServices().add(service(), Found.BY_GOSSIP, Instant.now());
+            watchedBy.callers().missingServices().add(service(), Found.BY_GOSSIP, Instant.now());
         }
         return Status.OK;
     }
@@ -101,7 +101,7 @@ final class GossipPolicy extends LoadBalancer {
     private void reportToNode() {
         InstanceSource source = helper.getNameResolverArgs().getArg(InstanceSource.KEY);
         GossipDiscovery node = source == null ? null : source.node().orElse(null);
-        if (node instanceof RunningNode running && node != watchedBy) {
+        if (node instanceof Node running && node != watchedBy) {
             String service = service();
             watchedBy = running;
             watches.forEach(Subscription::close);
@@ -123,13 +123,13 @@ final class GossipPolicy extends LoadBalancer {
      * @param isUnresolved whether the name has no instance, as opposed to instances that accept no connection
      */
     private void failCalls(SubchannelPicker failing, boolean isUnresolved) {
-        RunningNode node = isUnresolved ? watchedBy : null;
+        Node node = isUnresolved ? watchedBy : null;
         helper.updateBalancingState(ConnectivityState.TRANSIENT_FAILURE, new SubchannelPicker() {
             @Override
             public PickResult pickSubchannel(PickSubchannelArgs args) {
                 unaryCalls.foundNoInstance(nanoClock.getAsLong());
                 if (node != null) {
-                    node.diagnostics().missingServices().add(service(), Found.NOWHERE, Instant.now());
+                    node.callers().missingServices().add(service(), Found.NOWHERE, Instant.now());
                 }
                 return failing.pickSubchannel(args);
             }
@@ -158,7 +158,7 @@ final class GossipPolicy extends LoadBalancer {
                             unaryCalls,
                             streams,
                             service(),
-                            watchedBy == null ? null : watchedBy.diagnostics().unansweredCalls(),
+                            watchedBy == null ? null : watchedBy.callers().unansweredCalls(),
                             nanoClock));
         } else {
             helper.updateBalancingState(ConnectivityState.CONNECTING, new FixedResultPicker(PickResult.withNoResult()));

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.grpc.Names;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
@@ -172,7 +172,7 @@ class SpringGrpcTest {
 
     private GossipDiscovery newCluster() {
         NodeConfig config = NodeConfig.lan().cluster("test-" + UUID.randomUUID());
-        GossipDiscovery seed = RunningNode.start(config.bind("127.0.0.1", 0));
+        GossipDiscovery seed = Node.start(config.bind("127.0.0.1", 0));
         started.add(seed);
         return seed;
     }

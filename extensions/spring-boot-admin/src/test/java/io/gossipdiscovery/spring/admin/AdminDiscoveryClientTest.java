@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
@@ -25,8 +25,7 @@ class AdminDiscoveryClientTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private final InstanceFilter filter = instance -> !"hidden".equals(instance.getInstanceId());
-    private final NodeLifecycle node =
-            new NodeLifecycle(alone(), Duration.ofSeconds(1), Duration.ZERO, RunningNode::start);
+    private final NodeLifecycle node = new NodeLifecycle(alone(), Duration.ofSeconds(1), Duration.ZERO, Node::start);
     private final AdminDiscoveryClient client = new AdminDiscoveryClient(
             new GossipDiscoveryClient(node, 0, List.of(filter)),
             new NodeMonitoredInstances(node),

@@ -4,7 +4,7 @@ import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.PortProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe;
@@ -36,8 +36,8 @@ public final class MemoryNetwork {
     private Set<Address> cutOff = Set.of();
 
     /** Starts a node on this network, with further seeds beside those in its settings. */
-    public RunningNode start(NodeConfig config, SeedSource... moreSeeds) {
-        return RunningNode.start(config, List.of(moreSeeds), new InMemory());
+    public Node start(NodeConfig config, SeedSource... moreSeeds) {
+        return Node.start(config, List.of(moreSeeds), new InMemory());
     }
 
     /**

@@ -6,7 +6,7 @@ import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.answers.EncryptionStatus;
 import io.gossipdiscovery.internal.report.history.NodeActivity;
 import io.gossipdiscovery.internal.report.history.NodeActivity.Minute;
@@ -58,7 +58,7 @@ public record SelfDescriptor(
         /** Other machines can use the node without a key. */
         UNPROTECTED;
 
-        static Encryption of(RunningNode running) {
+        static Encryption of(Node running) {
             EncryptionStatus status = running.diagnostics().encryption();
             if (!status.acceptsPlain()) {
                 return ON;
@@ -137,9 +137,9 @@ public record SelfDescriptor(
         }
     }
 
-    static SelfDescriptor of(RunningNode running) {
+    static SelfDescriptor of(Node running) {
         Member self = running.members().get(0);
-        NodeActivity activity = running.diagnostics().activity();
+        NodeActivity activity = running.history().activity();
         return new SelfDescriptor(
                 self.name(),
                 self.id().address().toString(),
@@ -155,7 +155,7 @@ public record SelfDescriptor(
                         .map(uri -> uri.getAuthority())
                         .toList(),
                 Encryption.of(running),
-                Detection.of(running.diagnostics().config()),
+                Detection.of(running.config()),
                 running.diagnostics().seeds().stream().map(SeedDescriptor::of).toList(),
                 activity.rejections(),
                 Minutes.of(activity.minutes()));

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.node;
 
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * Supplies the facts from which {@link JoinGate} decides whether a starting application may become
  * ready. They come from the node, from DNS and from probes of the seeds.
  */
-record JoinGateInputs(RunningNode node, List<String> readySeeds, boolean hasFallback) implements JoinGate.Facts {
+record JoinGateInputs(Node node, List<String> readySeeds, boolean hasFallback) implements JoinGate.Facts {
 
     /**
      * The timeout for probing a seed. A machine on the same network refuses a connection within
@@ -60,7 +60,7 @@ record JoinGateInputs(RunningNode node, List<String> readySeeds, boolean hasFall
 
     @Override
     public boolean areSeedsUnknown() {
-        List<String> seeds = node.diagnostics().config().seeds();
+        List<String> seeds = node.config().seeds();
         return !seeds.isEmpty() && Seeds.lookUp(seeds).isEmpty();
     }
 
@@ -79,7 +79,7 @@ record JoinGateInputs(RunningNode node, List<String> readySeeds, boolean hasFall
      * name that is slow, and for the {@code SeedSource} beans, which follow the configured seeds in its list.
      */
     private List<SeedLookup> latestSeeds() {
-        List<SeedLookup> fresh = Seeds.lookUpEach(node.diagnostics().config().seeds());
+        List<SeedLookup> fresh = Seeds.lookUpEach(node.config().seeds());
         List<SeedLookup> known = node.diagnostics().seeds();
         return IntStream.range(0, known.size())
                 .mapToObj(i -> i < fresh.size() && !fresh.get(i).isPending() ? fresh.get(i) : known.get(i))

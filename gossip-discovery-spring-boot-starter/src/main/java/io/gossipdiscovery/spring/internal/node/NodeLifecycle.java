@@ -6,7 +6,7 @@ import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.time.Duration;
@@ -42,9 +42,9 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     private final NodeConfig config;
     private final Duration grace;
     private final Duration joinTimeout;
-    private final Function<NodeConfig, RunningNode> starter;
-    private final List<Consumer<RunningNode>> startListeners = new ArrayList<>();
-    private volatile @Nullable RunningNode latest;
+    private final Function<NodeConfig, Node> starter;
+    private final List<Consumer<Node>> startListeners = new ArrayList<>();
+    private volatile @Nullable Node latest;
     private volatile boolean running;
     private volatile @Nullable InitialViewWaiter viewWaiter;
     private volatile boolean isClosed;
@@ -59,8 +59,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
      * @param starter the function that starts a node from a configuration. It is called each time
      *     the application context starts
      */
-    public NodeLifecycle(
-            NodeConfig config, Duration grace, Duration joinTimeout, Function<NodeConfig, RunningNode> starter) {
+    public NodeLifecycle(NodeConfig config, Duration grace, Duration joinTimeout, Function<NodeConfig, Node> starter) {
         this.joinTimeout = joinTimeout;
         this.config = config;
         this.grace = grace;
@@ -78,7 +77,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     }
 
     @Override
-    public RunningNode discovery() {
+    public Node discovery() {
         startedView();
         return runningNode().orElseThrow(() -> new IllegalStateException("The node is not running"));
     }
@@ -89,13 +88,13 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     }
 
     /** Does the same as {@link #running}, for callers that need the internals of the node. */
-    public Optional<RunningNode> runningNode() {
+    public Optional<Node> runningNode() {
         return running ? Optional.ofNullable(latest) : Optional.empty();
     }
 
     @Override
     public Catalog catalog() {
-        RunningNode node = latest;
+        Node node = latest;
         return node == null ? CatalogSnapshot.empty() : node.catalog();
     }
 
@@ -143,7 +142,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     }
 
     /** Calls the listener with the running node, if there is one, and with each node that starts later. */
-    public synchronized void onStart(Consumer<RunningNode> listener) {
+    public synchronized void onStart(Consumer<Node> listener) {
         startListeners.add(listener);
         runningNode().ifPresent(listener);
     }
@@ -152,7 +151,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     @Override
     public synchronized void start() {
         if (!running) {
-            RunningNode node = startNode();
+            Node node = startNode();
             latest = node;
             running = true;
             List<String> defaultSeeds = DefaultSeeds.of(node.self().address());
@@ -167,7 +166,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
      */
     @Override
     public synchronized void stop() {
-        RunningNode node = latest;
+        Node node = latest;
         if (!running || node == null) {
             return;
         }
@@ -187,7 +186,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     @Override
     public synchronized void close() {
         isClosed = true;
-        RunningNode node = latest;
+        Node node = latest;
         if (running && node != null) {
             running = false;
             node.close();
@@ -213,14 +212,14 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
         return PHASE;
     }
 
-    private RunningNode startNode() {
+    private Node startNode() {
         try {
             return startNode(config);
         } catch (StartFailedException e) {
             if (!areDefaultPortsTaken(e)) {
                 throw e;
             }
-            RunningNode node = startNode(config.bind(config.bind().withPorts(0, 0)));
+            Node node = startNode(config.bind(config.bind().withPorts(0, 0)));
             log.info(
                     "Ports {} to {} are in use. This node listens on {} and finds other nodes"
                             + " through these ports. Set gossip.discovery.bind.port to choose a"
@@ -232,9 +231,9 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
         }
     }
 
-    private RunningNode startNode(NodeConfig config) {
-        RunningNode node = starter.apply(config);
-        node.diagnostics().addSetting("spring-boot", SpringBootVersion.getVersion());
+    private Node startNode(NodeConfig config) {
+        Node node = starter.apply(config);
+        node.addSetting("spring-boot", SpringBootVersion.getVersion());
         return node;
     }
 

@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.internal.node;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import java.util.List;
 
 /**
@@ -13,12 +13,12 @@ import java.util.List;
 @FunctionalInterface
 public interface NodeStarter {
     /** Starts nodes that use UDP and TCP sockets. */
-    NodeStarter SOCKETS = (config, seeds) -> RunningNode.start(config, List.of(seeds), Network.SOCKETS);
+    NodeStarter SOCKETS = (config, seeds) -> Node.start(config, List.of(seeds), Network.SOCKETS);
 
     /**
      * Starts a node and returns when its port is open.
      *
      * @param moreSeeds the seeds to use in addition to those in the properties
      */
-    RunningNode start(NodeConfig config, SeedSource... moreSeeds);
+    Node start(NodeConfig config, SeedSource... moreSeeds);
 }

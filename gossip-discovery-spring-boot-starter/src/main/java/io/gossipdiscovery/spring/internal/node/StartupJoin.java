@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.node;
 
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.internal.node.JoinGate.Reason;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
@@ -100,10 +100,10 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
         return HIGHEST_PRECEDENCE;
     }
 
-    private void awaitPeers(RunningNode running) {
+    private void awaitPeers(Node running) {
         Duration timeout = settings.waitingTime();
 
-        CompletableFuture<Void> firstPeer = running.diagnostics().firstPeer();
+        CompletableFuture<Void> firstPeer = running.firstPeer();
         while (canWait(running)) {
             boolean hasFoundPeer = firstPeer.isDone();
             if (hasFoundPeer && peers(running).stream().allMatch(Member::isVisible)) {
@@ -117,7 +117,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
         }
     }
 
-    private void awaitGate(RunningNode running) {
+    private void awaitGate(Node running) {
         boolean isAutomatic =
                 settings.timeout() == null && !running.self().address().isLoopback();
         JoinGate gate = new JoinGate(isAutomatic, node.timeSinceStart());
@@ -154,18 +154,18 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
      * Returns a snapshot of the join's progress, such as the number of known members. It is only
      * compared with an earlier snapshot to detect a change.
      */
-    private static List<?> progress(RunningNode running) {
+    private static List<?> progress(Node running) {
         return List.of(
                 running.members().size(),
                 running.diagnostics().joinStatus(),
                 running.diagnostics().reachedBy().size());
     }
 
-    private static boolean canWait(RunningNode running) {
+    private static boolean canWait(Node running) {
         return running.isRunning() && !Thread.currentThread().isInterrupted();
     }
 
-    private String explain(Reason reason, RunningNode running) {
+    private String explain(Reason reason, Node running) {
         String clear = "To become ready anyway, clear gossip.discovery.join.ready-seeds.";
         String cause = switch (reason) {
             case READY_NODES_NOT_JOINED ->
@@ -190,14 +190,14 @@ public final class StartupJoin implements ApplicationRunner, Ordered {
                 + (seeds.isEmpty() ? "" : " Tried: " + String.join(", ", seeds));
     }
 
-    private static List<Member> peers(RunningNode running) {
+    private static List<Member> peers(Node running) {
         return running.members().stream()
                 .filter(member -> member.status().isLive())
                 .filter(member -> !member.id().equals(running.self()))
                 .toList();
     }
 
-    private void timedOut(RunningNode running, boolean hasFoundPeer) {
+    private void timedOut(Node running, boolean hasFoundPeer) {
         long millis = settings.waitingTime().toMillis();
         if (settings.required() && !hasFoundPeer) {
             throw new InvalidGossipPropertyException(

@@ -4,7 +4,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.internal.transport.TransportListener;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
@@ -44,7 +44,7 @@ public class SwitchedOffNode implements GossipNode, AutoCloseable {
     public synchronized GossipDiscovery discovery() {
         if (alone == null) {
             NodeConfig config = NodeConfig.local().cluster(cluster).seeds(List.of());
-            alone = RunningNode.start(config, List.of(), (eventLoop, ip, port) -> new Nowhere(DefaultSeeds.FIRST_PORT));
+            alone = Node.start(config, List.of(), (eventLoop, ip, port) -> new Nowhere(DefaultSeeds.FIRST_PORT));
         }
         return alone;
     }

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.JsonPath;
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -156,7 +156,7 @@ class AbsentServicesTest {
     /** Starts a node with one instance, and waits until the gateway can call it. */
     private GossipDiscovery startNode(String service, int port, int gossipPort) {
         GossipNode seed = gateway.getBean(GossipNode.class);
-        GossipDiscovery node = RunningNode.start(Settings.config(
+        GossipDiscovery node = Node.start(Settings.config(
                 "bind.port=" + gossipPort, "seeds=" + seed.discovery().self().address(), "cluster=" + seed.cluster()));
         nodes.add(node);
         node.register(Instance.of(service, service + "-1", "127.0.0.1", port));

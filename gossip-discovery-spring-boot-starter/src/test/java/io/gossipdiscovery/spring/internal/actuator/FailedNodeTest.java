@@ -7,7 +7,7 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.Transport;
@@ -64,8 +64,8 @@ class FailedNodeTest {
         volatile boolean mayBind = true;
 
         @Override
-        public RunningNode start(NodeConfig config, SeedSource... seeds) {
-            return RunningNode.start(config, List.of(seeds), this, this);
+        public Node start(NodeConfig config, SeedSource... seeds) {
+            return Node.start(config, List.of(seeds), this, this);
         }
 
         @Override

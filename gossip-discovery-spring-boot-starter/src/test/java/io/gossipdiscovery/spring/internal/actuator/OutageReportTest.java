@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.JsonPath;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.Applications;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -43,7 +43,7 @@ class OutageReportTest {
         DiscoveryClient discovery = shop.getBean(DiscoveryClient.class);
         LoadBalancerClient balancer = shop.getBean(LoadBalancerClient.class);
         try (FullBacklog paused = new FullBacklog()) {
-            try (RunningNode stock = startPeer()) {
+            try (Node stock = startPeer()) {
                 stock.register(Instance.of("stock", "stock-1", "127.0.0.1", paused.port()));
                 await().atMost(LIMIT).until(() -> balancer.choose("stock") != null);
                 assertThat(callableInstances()).isOne();
@@ -63,7 +63,7 @@ class OutageReportTest {
 
     @Test
     void aRejectionIsAProblemUntilTheNodeJoins() {
-        try (RunningNode stranger = RunningNode.start(PEER.cluster("other"))) {
+        try (Node stranger = Node.start(PEER.cluster("other"))) {
             shop = applications.start(
                     "shop", "gossip.discovery.seeds=" + stranger.self().address());
 
@@ -77,7 +77,7 @@ class OutageReportTest {
             assertThat(this.<String>read("gossip?calls=true", "diagnosis[0].kind"))
                     .isEqualTo("NOT_JOINED");
 
-            try (RunningNode peer = startPeer()) {
+            try (Node peer = startPeer()) {
                 await().atMost(LIMIT)
                         .until(() ->
                                 peer.members().size() == 2 && problemsInHealth().isEmpty());
@@ -90,8 +90,8 @@ class OutageReportTest {
         }
     }
 
-    private RunningNode startPeer() {
-        return RunningNode.start(PEER.seeds(
+    private Node startPeer() {
+        return Node.start(PEER.seeds(
                 shop.getBean(GossipNode.class).discovery().self().address().toString()));
     }
 

@@ -10,9 +10,9 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.client.NodeClient;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.node.NodeDiagnostics;
 import io.gossipdiscovery.internal.node.ReadOnlyRequest;
-import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.Applications;
@@ -119,15 +119,15 @@ class DiscoveryAloneTest {
     @Test
     void theStarterObservesNoRequestAndReportsNone() {
         ConfigurableApplicationContext shop = applications.start("shop");
-        RunningNode node = shop.getBean(NodeLifecycle.class).discovery();
+        Node node = shop.getBean(NodeLifecycle.class).discovery();
 
         assertThat(shop.getBeansOfType(ObservationHandler.class).values())
                 .isNotEmpty()
                 .noneMatch(it -> it.getClass().getName().startsWith("io.gossipdiscovery"));
         assertThat(node.diagnostics().diagnose().callGraph()).isNull();
         assertThatIOException()
-                .isThrownBy(() -> new NodeClient(node.diagnostics().config())
-                        .request(node.self().address(), new ReadOnlyRequest.Calls(0)));
+                .isThrownBy(() ->
+                        new NodeClient(node.config()).request(node.self().address(), new ReadOnlyRequest.Calls(0)));
     }
 
     @Test
@@ -160,7 +160,7 @@ class DiscoveryAloneTest {
     @Test
     void anyResponseSparesItsInstanceAProbe() {
         ConfigurableApplicationContext shop = applications.start("shop");
-        RunningNode node = shop.getBean(NodeLifecycle.class).discovery();
+        Node node = shop.getBean(NodeLifecycle.class).discovery();
         RestClient client = shop.getBean(RestClient.Builder.class).build();
         Set<Address> probed = new HashSet<>();
 
@@ -168,7 +168,7 @@ class DiscoveryAloneTest {
             assertThatException()
                     .isThrownBy(() ->
                             client.get().uri("http://shop/missing").retrieve().toBodilessEntity());
-            node.diagnostics()
+            node.callers()
                     .unansweredCalls()
                     .sweep(
                             node.catalog(),

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.Lifecycles;
@@ -78,7 +78,7 @@ class InitialViewWaiterTest {
         assertThat(blocking).isNotDone();
         assertThat(reactive).isNotDone();
 
-        try (GossipDiscovery seed = RunningNode.start(config)) {
+        try (GossipDiscovery seed = Node.start(config)) {
             seed.register(Instance.of("stock", "stock-1", "127.0.0.1", 8080));
             await().atMost(LIMIT).until(() -> !seed.catalog().all("stock").isEmpty());
             seeds.set(List.of(seed.self().address()));
@@ -155,7 +155,7 @@ class InitialViewWaiterTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theSecondNodeOnAMachineFindsTheFirstIfItHasTheSameCluster(boolean isSame, CapturedOutput output) {
-        try (GossipDiscovery first = RunningNode.start(isSame ? config : config.cluster("other"))) {
+        try (GossipDiscovery first = Node.start(isSame ? config : config.cluster("other"))) {
             first.register(Instance.of("stock", "stock-1", "127.0.0.1", 8080));
             List<String> local = List.of(
                     SILENT_SEED.get(0).toString(), first.self().address().toString());

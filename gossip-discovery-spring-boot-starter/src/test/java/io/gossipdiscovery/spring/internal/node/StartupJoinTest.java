@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.Applications;
@@ -164,8 +164,8 @@ class StartupJoinTest {
         SeedSource slow = slowName::join;
         NodeConfig config =
                 NodeConfig.local().cluster("test").bind("127.0.0.1", 0).seeds("127.0.0.1:1");
-        try (RunningNode peer = RunningNode.start(config);
-                RunningNode node = RunningNode.start(config, List.of(slow), Network.SOCKETS)) {
+        try (Node peer = Node.start(config);
+                Node node = Node.start(config, List.of(slow), Network.SOCKETS)) {
             JoinGateInputs facts = new JoinGateInputs(node, List.of(), false);
             JoinGate gate = new JoinGate(true, Duration.ZERO);
             assertThat(gate.reasonToWait(new JoinGateInputs(peer, List.of(), false), Duration.ZERO))
@@ -173,8 +173,7 @@ class StartupJoinTest {
             assertThat(gate.reasonToWait(facts, Duration.ZERO)).contains(JoinGate.Reason.SEEDS_SILENT);
             assertThat(gate.reasonToWait(facts, JoinGate.SEED_WAIT)).isEmpty();
 
-            try (RunningNode other =
-                    RunningNode.start(config.seeds(node.self().address().toString()))) {
+            try (Node other = Node.start(config.seeds(node.self().address().toString()))) {
                 await().atMost(LIMIT).until(facts::hasView);
 
                 assertThat(node.members()).map(Member::id).contains(other.self());

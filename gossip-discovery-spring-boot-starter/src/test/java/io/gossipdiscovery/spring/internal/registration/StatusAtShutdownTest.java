@@ -7,7 +7,7 @@ import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
@@ -77,8 +77,8 @@ class StatusAtShutdownTest {
         volatile InstanceStatus last;
 
         @Override
-        public RunningNode start(NodeConfig config, SeedSource... seeds) {
-            return RunningNode.start(config, List.of(seeds), Network.SOCKETS, this);
+        public Node start(NodeConfig config, SeedSource... seeds) {
+            return Node.start(config, List.of(seeds), Network.SOCKETS, this);
         }
 
         @Override

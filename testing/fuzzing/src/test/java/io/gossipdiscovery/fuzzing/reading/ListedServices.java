@@ -4,7 +4,7 @@ import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 /** A node with fixed services, and an event loop whose time the test controls. */
 final class ListedServices implements AutoCloseable {
     final EmbeddedChannel channel = new EmbeddedChannel();
-    private final RunningNode node = RunningNode.start(
-            NodeConfig.local().cluster("fuzz-" + UUID.randomUUID()).bind("127.0.0.1", 0));
+    private final Node node =
+            Node.start(NodeConfig.local().cluster("fuzz-" + UUID.randomUUID()).bind("127.0.0.1", 0));
     final BridgeContext context =
             new BridgeContext(node, BridgeConfig.create(), channel.eventLoop(), new BridgeCounters());
 

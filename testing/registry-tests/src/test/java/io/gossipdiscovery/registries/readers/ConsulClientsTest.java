@@ -10,7 +10,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import io.gossipdiscovery.bridge.internal.config.Api;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.answers.PrometheusTargets;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -253,7 +253,7 @@ class ConsulClientsTest {
         shop.start(
                 Instance.of("db", "db", FIRST, 5432).withMetadata(Map.of("management.port", "-1")),
                 Instance.of("old", "old", SECOND, 80).withMetadata(actuator));
-        RunningNode crashed = shop.start(Instance.of("ledger", "crashed", "127.0.0.1", 70));
+        Node crashed = shop.start(Instance.of("ledger", "crashed", "127.0.0.1", 70));
         crashed.close();
         await().atMost(Shop.LIMIT).until(() -> shop.node.catalog().all("ledger").isEmpty());
 

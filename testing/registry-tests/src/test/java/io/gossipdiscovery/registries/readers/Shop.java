@@ -10,7 +10,7 @@ import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -45,14 +45,14 @@ final class Shop implements AutoCloseable {
 
     private final NodeConfig config =
             NodeConfig.local().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0);
-    final RunningNode node = RunningNode.start(config);
+    final Node node = Node.start(config);
     private final Bridge bridge = Bridge.start(
             node,
             BridgeConfig.create()
                     .withPort(Api.CONSUL, "0")
                     .withPort(Api.DNS, "0")
                     .withPort(Api.PROMETHEUS, "0"));
-    private final List<RunningNode> nodes = new ArrayList<>(List.of(node));
+    private final List<Node> nodes = new ArrayList<>(List.of(node));
     private final Map<String, HttpServer> servers = new HashMap<>();
 
     /** The port of all instances. */
@@ -107,15 +107,14 @@ final class Shop implements AutoCloseable {
     }
 
     /** Ends a node and the web server of its host without a word to the other nodes. */
-    void kill(RunningNode member, String host) {
+    void kill(Node member, String host) {
         servers.remove(host).stop(0);
         member.close();
     }
 
     /** Starts a node with these instances. */
-    RunningNode start(Instance... instances) {
-        RunningNode member =
-                RunningNode.start(config.seeds(node.self().address().toString()));
+    Node start(Instance... instances) {
+        Node member = Node.start(config.seeds(node.self().address().toString()));
         nodes.add(member);
         member.replace(List.of(), List.of(instances));
         await().atMost(LIMIT).until(() -> List.of(instances).stream().allMatch(this::isListed));
@@ -138,7 +137,7 @@ final class Shop implements AutoCloseable {
 
     /** Kills, stops and restarts an instance beside {@link #FIRST}, which must be running. */
     void assertFollowsChanges(Callable<Collection<String>> hostsOfClient) {
-        RunningNode second = start(serve(SECOND));
+        Node second = start(serve(SECOND));
         assertSees(hostsOfClient, "after the start", FIRST, SECOND);
         second.close();
         assertSees(hostsOfClient, "after the kill", FIRST);
@@ -189,7 +188,7 @@ final class Shop implements AutoCloseable {
     @Override
     public void close() {
         bridge.close();
-        nodes.forEach(RunningNode::close);
+        nodes.forEach(Node::close);
         servers.values().forEach(server -> server.stop(0));
     }
 }

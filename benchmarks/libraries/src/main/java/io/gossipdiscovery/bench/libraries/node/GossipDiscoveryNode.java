@@ -1,9 +1,8 @@
 package io.gossipdiscovery.bench.libraries.node;
 
+import io.gossipdiscovery.GossipConfig;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
 import io.gossipdiscovery.model.Instance;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -23,10 +22,11 @@ final class GossipDiscoveryNode implements Node {
     private volatile @Nullable String lastEvent;
 
     GossipDiscoveryNode(int port, int seed) {
-        node = RunningNode.start(NodeConfig.lan()
+        node = GossipDiscovery.start(GossipConfig.builder()
                 .bind("127.0.0.1", port)
                 .seeds("127.0.0.1:" + seed)
-                .key(KEY));
+                .keys(KEY)
+                .build());
         node.messaging().subscribe(EVENT, event -> lastEvent = new String(event.payload(), StandardCharsets.UTF_8));
         instance = Instance.of(SERVICE, Integer.toString(port), "127.0.0.1", port);
         node.register(instance);

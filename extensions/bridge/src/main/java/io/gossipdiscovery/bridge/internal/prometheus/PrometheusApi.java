@@ -5,7 +5,7 @@ import io.gossipdiscovery.bridge.internal.http.HttpStatusException;
 import io.gossipdiscovery.bridge.internal.http.Request;
 import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.Response;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.answers.PrometheusTargets;
 import java.time.Instant;
 import java.util.List;
@@ -18,8 +18,7 @@ import java.util.function.BooleanSupplier;
  *
  * @param others answers all other paths
  */
-public record PrometheusApi(RunningNode node, BooleanSupplier isReady, RequestHandler others)
-        implements RequestHandler {
+public record PrometheusApi(Node node, BooleanSupplier isReady, RequestHandler others) implements RequestHandler {
     @Override
     public CompletableFuture<Response> handle(Request request) {
         if (!request.path().equals(List.of("prometheus"))) {

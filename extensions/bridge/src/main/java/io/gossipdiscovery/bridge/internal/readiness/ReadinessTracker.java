@@ -2,7 +2,7 @@ package io.gossipdiscovery.bridge.internal.readiness;
 
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.diagnostics.JoinStatus;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Member;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class ReadinessTracker {
     public static final long REUNION_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final BridgeContext context;
-    private final RunningNode node;
+    private final Node node;
     private final long startNanos = System.nanoTime();
     private volatile boolean isReady;
     private volatile long aloneNanos = startNanos - REUNION_NANOS;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.netty.channel.EventLoop;
 
 /**
@@ -10,4 +10,4 @@ import io.netty.channel.EventLoop;
  * @param loop runs all handlers, timers and watchers, so their state needs no lock. It must never
  *     be blocked
  */
-public record BridgeContext(RunningNode node, BridgeConfig config, EventLoop loop, BridgeCounters counters) {}
+public record BridgeContext(Node node, BridgeConfig config, EventLoop loop, BridgeCounters counters) {}

@@ -6,7 +6,7 @@ import com.google.gson.JsonParser;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
 import io.gossipdiscovery.bridge.internal.runtime.Waiting;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.answers.MonitoredInstance;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -51,17 +51,14 @@ class PrometheusApiTest {
 
     @Test
     void aCrashedInstanceStaysForAWhileIfAnotherOneRuns() {
-        try (RunningNode other = RunningNode.start(bridge.node
-                .diagnostics()
-                .config()
-                .seeds(bridge.node.self().address().toString()))) {
+        try (Node other = Node.start(
+                bridge.node.config().seeds(bridge.node.self().address().toString()))) {
             other.register(Instance.of("orders", "a", "127.0.0.1", 80));
             bridge.await(() -> bridge.node.catalog().all("orders").size() == 1);
         }
         bridge.await(() -> bridge.node.catalog().all("orders").isEmpty());
         // The end of an instance is recorded a moment after the catalog has changed.
-        Waiting.await()
-                .until(() -> !bridge.node.diagnostics().terminatedInstances().isEmpty());
+        Waiting.await().until(() -> !bridge.node.history().terminatedInstances().isEmpty());
         Instant later = Instant.now().plus(Duration.ofMinutes(16));
         assertThat(bridge.node.diagnostics().monitoredInstances(later))
                 .extracting(MonitoredInstance::status)

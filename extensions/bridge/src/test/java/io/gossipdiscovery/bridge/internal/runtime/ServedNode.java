@@ -7,7 +7,7 @@ import io.gossipdiscovery.bridge.internal.http.ConnectionQuotas;
 import io.gossipdiscovery.bridge.internal.http.HttpConnection;
 import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
 import io.netty.channel.EventLoopGroup;
@@ -30,8 +30,8 @@ public final class ServedNode implements AutoCloseable {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    public final RunningNode node = RunningNode.start(
-            NodeConfig.local().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0));
+    public final Node node =
+            Node.start(NodeConfig.local().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0));
     public final AtomicBoolean isReady = new AtomicBoolean(true);
 
     @SuppressWarnings("deprecation") // Netty 4.1 lacks the replacement

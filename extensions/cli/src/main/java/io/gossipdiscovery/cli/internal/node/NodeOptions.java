@@ -5,7 +5,7 @@ import io.gossipdiscovery.cli.internal.OptionNames;
 import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
@@ -68,7 +68,7 @@ final class NodeOptions {
      * @param firstInstances returns the instances with which the node starts, given its address and its labels
      * @throws IllegalArgumentException if an option is wrong. The message names it
      */
-    RunningNode start(SharedOptions shared, BiFunction<Address, Map<String, String>, List<Instance>> firstInstances) {
+    Node start(SharedOptions shared, BiFunction<Address, Map<String, String>, List<Instance>> firstInstances) {
         // Set a fixed machine id. Netty uses it only for channel ids, and would log a warning if it
         // finds no network interface.
         System.setProperty("io.netty.machineId", "02:00:00:00:00:01");
@@ -80,19 +80,19 @@ final class NodeOptions {
         }
     }
 
-    private RunningNode start(NodeConfig config, Function<Address, List<Instance>> firstInstances) {
+    private Node start(NodeConfig config, Function<Address, List<Instance>> firstInstances) {
         try {
-            return RunningNode.startWith(config, firstInstances);
+            return Node.startWith(config, firstInstances);
         } catch (StartFailedException e) {
             if (e.reason() != StartFailedException.Reason.PORT_TAKEN || bindPort != null || advertisePort != 0) {
                 throw e;
             }
-            return RunningNode.startWith(config.bind(it -> it.withPorts(0, 0)), firstInstances);
+            return Node.startWith(config.bind(it -> it.withPorts(0, 0)), firstInstances);
         }
     }
 
     /** Announces to the cluster that the node is leaving, and then closes the node. */
-    static void leave(RunningNode node) {
+    static void leave(Node node) {
         try (node) {
             node.leave(GRACE)
                     .exceptionally(failure -> null) // Peers will notice the closed port anyway.

@@ -8,7 +8,7 @@ import com.google.gson.JsonParser;
 import com.sun.net.httpserver.HttpServer;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
@@ -56,7 +56,7 @@ class AgentIT {
     private static final String KEY = "A".repeat(43) + "=";
 
     private final TestCluster cluster = new TestCluster(KEY);
-    private final RunningNode caller = cluster.start("shop", "");
+    private final Node caller = cluster.start("shop", "");
     private final List<ChildProcess> agents = new ArrayList<>();
 
     @TempDir

@@ -15,7 +15,7 @@ import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
@@ -45,8 +45,8 @@ class CallsCommandTest {
 
     @BeforeAll
     static void start() {
-        RunningNode shop = cluster.startWithCalls("shop");
-        RunningNode orders = cluster.startWithCalls("orders");
+        Node shop = cluster.startWithCalls("shop");
+        Node orders = cluster.startWithCalls("orders");
         cluster.startWithCalls("stock");
         cluster.startWithCalls("cart");
         cluster.kill(cluster.startWithCalls("cart"));
@@ -60,7 +60,7 @@ class CallsCommandTest {
     }
 
     /** Calls once a second, and has done so for the last 30 seconds. */
-    private static void keepCalling(RunningNode node, String service, Outcome outcome) {
+    private static void keepCalling(Node node, String service, Outcome outcome) {
         Balancer<String> balancer = new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
         balancer.update(List.of(Candidate.of("10.0.0.1", Priority.HEALTHY)), System.nanoTime());
         Consumer<Long> call =
@@ -69,7 +69,7 @@ class CallsCommandTest {
             call.accept(System.nanoTime() - TimeUnit.SECONDS.toNanos(age));
         }
         calls.scheduleAtFixedRate(() -> call.accept(System.nanoTime()), 0, 1, TimeUnit.SECONDS);
-        node.diagnostics().add(new NamedBalancer(service, balancer));
+        node.callers().add(new NamedBalancer(service, balancer));
     }
 
     @AfterAll
@@ -143,7 +143,7 @@ class CallsCommandTest {
     void aMinorityOfFailuresIsPrintedButFailsNoCommand() {
         try (TestCluster other = new TestCluster(KEY)) {
             Balancer<String> balancer = new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
-            other.startWithCalls("stock").diagnostics().add(new NamedBalancer("stock", balancer));
+            other.startWithCalls("stock").callers().add(new NamedBalancer("stock", balancer));
             for (int i = 0; i < 200; i++) {
                 // The calls of the last ten seconds, none of which has a known duration.
                 long now = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(50L * (200 - i));
@@ -162,11 +162,11 @@ class CallsCommandTest {
     @Test
     void uncountedCallsAreListedWithOneHintAndFailNoCommand() {
         try (TestCluster other = new TestCluster(KEY)) {
-            RunningNode shop = other.startWithCalls("shop");
-            RunningNode orders = other.startWithCalls("orders");
+            Node shop = other.startWithCalls("shop");
+            Node orders = other.startWithCalls("orders");
             other.startWithCalls("stock");
-            shop.diagnostics().add(new PlainCaller("orders"));
-            shop.diagnostics().add(new PlainCaller("stock"));
+            shop.callers().add(new PlainCaller("orders"));
+            shop.callers().add(new PlainCaller("stock"));
             NodeCalls.of(orders).local().served().window().addServed(200, System.nanoTime());
             keepCalling(orders, "stock", Outcome.SUCCESS);
 
@@ -199,7 +199,7 @@ class CallsCommandTest {
         try (TestCluster other = new TestCluster(KEY)) {
             other.start("front", "");
             other.start("stock", "");
-            RunningNode shop = other.startWithCalls("shop");
+            Node shop = other.startWithCalls("shop");
             keepCalling(shop, "stock", Outcome.ERROR);
 
             for (String command : List.of("services", "services stock", "explain stock", "calls", "calls --all")) {
@@ -235,7 +235,7 @@ class CallsCommandTest {
     void anotherMemberWithTheModuleIsAskedIfTheOldestDoesNotAnswer() throws Exception {
         try (TestCluster other = new TestCluster("")) {
             other.start("front", "");
-            RunningNode oldest = other.startWithCalls("shop");
+            Node oldest = other.startWithCalls("shop");
             keepCalling(other.startWithCalls("shop"), "front", Outcome.ERROR);
             ClusterClient client = new ClusterClient(
                     NodeConfig.local().cluster("test").seeds(other.address(0).toString()));

@@ -6,7 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.gossipdiscovery.cli.internal.DefaultPort;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -85,7 +85,7 @@ class CommandsTest {
     @Test
     void anInstanceThatGetsNoCallsHasItsReason() {
         try (TestCluster other = new TestCluster(KEY)) {
-            RunningNode node = other.start("orders", "");
+            Node node = other.start("orders", "");
             Instance up = node.registered().get(0);
             node.register(up.withId("old").withStatus(InstanceStatus.DRAINING));
             TestCluster.await(() -> node.members().get(0).instances().size() == 2);
@@ -132,9 +132,9 @@ class CommandsTest {
     @Test
     void aNodeWithOtherSettingsIsNamed() {
         try (TestCluster other = new TestCluster("")) {
-            other.start("cart", "").diagnostics().addSetting("library", "1");
-            other.start("cart", "").diagnostics().addSetting("library", "1");
-            other.start("stock", "").diagnostics().addSetting("library", "2");
+            other.start("cart", "").addSetting("library", "1");
+            other.start("cart", "").addSetting("library", "1");
+            other.start("stock", "").addSetting("library", "2");
             Result settings = other.run("settings");
             assertThat(settings.code()).isEqualTo(1);
             assertThat(settings.out()).containsPattern("library +2 +1 +" + other.address(2));
@@ -165,15 +165,15 @@ class CommandsTest {
     @Test
     void aDeathIsExplained() {
         try (TestCluster other = new TestCluster("")) {
-            RunningNode first = other.start("cart", "");
+            Node first = other.start("cart", "");
             other.start("cart", "");
-            RunningNode killed = other.start("stock", "");
+            Node killed = other.start("stock", "");
             Address address = killed.self().address();
             assertThat(other.run("explain", "stock-3").code()).isZero();
 
             killed.close();
             TestCluster.await(() ->
-                    first.diagnostics().explain(address).member().orElseThrow().status() == MemberStatus.DEAD);
+                    first.history().explain(address).member().orElseThrow().status() == MemberStatus.DEAD);
             Result explanation = other.run("explain", address.toString());
             assertThat(explanation.code()).isEqualTo(1);
             assertThat(explanation.out()).contains("is dead for", "connection refused");

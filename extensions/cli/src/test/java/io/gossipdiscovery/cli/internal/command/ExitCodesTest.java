@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
 import io.gossipdiscovery.model.ProblemKind;
 import java.time.Instant;
@@ -29,9 +29,9 @@ class ExitCodesTest {
     @Test
     void anOpenBridgeIsAProblemOfAMemberButNotOfAService() {
         ProblemKind kind = ProblemKind.BRIDGE_OPEN;
-        RunningNode bridge = cluster.start("edge", "");
+        Node bridge = cluster.start("edge", "");
 
-        bridge.diagnostics().announce(kind, Optional.of("Some detail."));
+        bridge.announce(kind, Optional.of("Some detail."));
 
         awaitProblems(1);
         Result members = cluster.run("members");
@@ -40,7 +40,7 @@ class ExitCodesTest {
         assertThat(cluster.run("members", "--json").out()).contains("\"problems\":[\"bridge ");
         assertThat(cluster.run("services").code()).isZero();
 
-        bridge.diagnostics().announce(kind, Optional.empty());
+        bridge.announce(kind, Optional.empty());
 
         awaitProblems(0);
         assertThat(cluster.run("members").code()).isZero();
@@ -63,8 +63,8 @@ class ExitCodesTest {
     @Test
     @Tag("slow")
     void aCallToAServiceThatHasNeverJoinedIsPrintedButIsNoAlarm() {
-        RunningNode orders = cluster.start("orders", "");
-        orders.diagnostics().missingServices().add("stock", Found.NOWHERE, Instant.now());
+        Node orders = cluster.start("orders", "");
+        orders.callers().missingServices().add("stock", Found.NOWHERE, Instant.now());
         cluster.awaitEverywhere(it -> !it.problems().isEmpty());
         String entry = "orders calls stock, which has no instance.";
 

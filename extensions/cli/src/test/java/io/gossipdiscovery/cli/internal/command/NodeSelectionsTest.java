@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.model.Instance;
 import java.io.IOException;
@@ -29,10 +29,10 @@ class NodeSelectionsTest {
         assumeTrue(host.isPresent(), "This machine has only loopback addresses");
         Instance second = Instance.of("cart", "cart-new", host.get(), 8080).withVersion("2");
         try (TestCluster cluster = new TestCluster(EncryptionKey.generate())) {
-            List<RunningNode> callers = List.of(cluster.start("cart", "1"), cluster.start("cart", "1"));
+            List<Node> callers = List.of(cluster.start("cart", "1"), cluster.start("cart", "1"));
             int port = 0;
             for (int crashes = 0; crashes <= 3; crashes++) {
-                try (RunningNode node = cluster.startApart(host.get(), port, second)) {
+                try (Node node = cluster.startApart(host.get(), port, second)) {
                     port = node.self().address().port();
                     InstanceState state = crashes < 3 ? InstanceState.UP : InstanceState.FLAPPING;
                     TestCluster.await(() -> callers.stream().allMatch(it -> sees(it, node, state)));
@@ -58,8 +58,8 @@ class NodeSelectionsTest {
     void theCommandsSayThatTheProgramOfACrashedAgentStillGetsCalls() throws IOException {
         try (TestCluster cluster = new TestCluster("");
                 ServerSocket database = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            RunningNode caller = cluster.start("cart", "");
-            RunningNode agent = cluster.start("agent", "");
+            Node caller = cluster.start("cart", "");
+            Node agent = cluster.start("agent", "");
             agent.register(Instance.of("db", "db-1", "127.0.0.1", database.getLocalPort()));
             TestCluster.await(() -> !caller.catalog().all("db").isEmpty());
 
@@ -75,7 +75,7 @@ class NodeSelectionsTest {
         }
     }
 
-    private static boolean sees(RunningNode caller, RunningNode owner, InstanceState state) {
+    private static boolean sees(Node caller, Node owner, InstanceState state) {
         return caller.catalog().all("cart").stream()
                 .anyMatch(it -> it.node().equals(owner.self()) && it.state() == state);
     }

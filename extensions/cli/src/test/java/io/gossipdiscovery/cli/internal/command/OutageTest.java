@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -26,8 +26,8 @@ class OutageTest {
     @BeforeAll
     static void start() {
         cluster.start("gateway", "");
-        RunningNode visits = cluster.start("visits", "");
-        RunningNode vets = cluster.start("vets", "");
+        Node visits = cluster.start("visits", "");
+        Node vets = cluster.start("vets", "");
         reused = vets.self().address();
         left = visits.self().address();
         cluster.kill(vets);
@@ -109,11 +109,11 @@ class OutageTest {
     @Test
     void aServiceThatRunsButGetsNoCallsIsExplained() {
         try (TestCluster other = new TestCluster("")) {
-            RunningNode caller = other.start("cart", "");
-            RunningNode stock = other.start("stock", "");
+            Node caller = other.start("cart", "");
+            Node stock = other.start("stock", "");
             Instance instance = stock.registered().get(0);
             TestCluster.await(() -> {
-                caller.diagnostics().reportUnreachable(stock.self(), instance);
+                caller.callers().reportUnreachable(stock.self(), instance);
                 return !stock.diagnostics().unreachableInstances().isEmpty();
             });
             Result unreachable = other.run("explain", "stock");

@@ -4,7 +4,7 @@ import io.gossipdiscovery.calls.internal.NodeCalls;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.CallsModule;
 import io.gossipdiscovery.internal.node.Network;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -29,7 +29,7 @@ import picocli.CommandLine;
 public final class TestCluster implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(40);
 
-    private final List<RunningNode> nodes = new ArrayList<>();
+    private final List<Node> nodes = new ArrayList<>();
     private final String key;
     private int started;
 
@@ -69,13 +69,13 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /** Starts a node with one instance, and waits until all nodes know each other. */
-    RunningNode start(String service, String version) {
+    Node start(String service, String version) {
         return start(service, version, Network.SOCKETS, 0);
     }
 
     /** Starts a node with the module for calls, and waits until all nodes know that it has the module. */
-    RunningNode startWithCalls(String service) {
-        RunningNode node = start(service, "");
+    Node startWithCalls(String service) {
+        Node node = start(service, "");
         NodeCalls.of(node);
         awaitEverywhere(it -> it.id().equals(node.self()) && CallsModule.isIn(it));
         return node;
@@ -87,18 +87,18 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /** Starts a node on the port that an earlier node has used. */
-    RunningNode startAt(int port, String service) {
+    Node startAt(int port, String service) {
         return start(service, "", Network.SOCKETS, port);
     }
 
     /** Ends a node as a crash does, and waits until all others have declared it dead. */
-    void kill(RunningNode node) {
+    void kill(Node node) {
         node.close();
         awaitEnd(node, MemberStatus.DEAD);
     }
 
     /** Stops a node as an application does, and waits until all others know that it has left. */
-    void stop(RunningNode node) {
+    void stop(Node node) {
         node.deregister(node.registered().get(0));
         await(() -> nodes.stream().allMatch(it -> instances(it) == nodes.size() - 1));
         node.leave(LIMIT).join();
@@ -106,20 +106,20 @@ public final class TestCluster implements AutoCloseable {
         awaitEnd(node, MemberStatus.LEFT);
     }
 
-    private void awaitEnd(RunningNode node, MemberStatus status) {
+    private void awaitEnd(Node node, MemberStatus status) {
         nodes.remove(node);
         awaitEverywhere(it -> it.id().equals(node.self()) && it.status() == status);
     }
 
     /** Starts a node that sends nothing to another one by UDP. */
-    RunningNode startWithoutUdpTo(Address blocked, String service) {
+    Node startWithoutUdpTo(Address blocked, String service) {
         return startDropping(service, (method, arguments) -> method.equals("sendUdp") && arguments[0].equals(blocked));
     }
 
     /**
      * Starts a node whose TCP packets are lost if they need a full segment, as with a wrong MTU.
      */
-    RunningNode startWithoutLargeTcp(String service) {
+    Node startWithoutLargeTcp(String service) {
         return startDropping(
                 service,
                 (method, arguments) -> method.equals("sendTcp") && ((ByteBuffer) arguments[1]).remaining() > 1460);
@@ -129,7 +129,7 @@ public final class TestCluster implements AutoCloseable {
      * Starts a node whose transport ignores some calls, by the name of the method and its
      * arguments.
      */
-    private RunningNode startDropping(String service, BiPredicate<String, Object[]> isDropped) {
+    private Node startDropping(String service, BiPredicate<String, Object[]> isDropped) {
         return start(
                 service,
                 "",
@@ -145,7 +145,7 @@ public final class TestCluster implements AutoCloseable {
                 0);
     }
 
-    private RunningNode start(String service, String version, Network network, int port) {
+    private Node start(String service, String version, Network network, int port) {
         NodeConfig config = NodeConfig.local().cluster("test").bind("127.0.0.1", port);
         if (!key.isEmpty()) {
             config = config.key(key);
@@ -153,7 +153,7 @@ public final class TestCluster implements AutoCloseable {
         if (!nodes.isEmpty()) {
             config = config.seeds(address(0).toString());
         }
-        RunningNode node = RunningNode.start(config, List.of(), network);
+        Node node = Node.start(config, List.of(), network);
         nodes.add(node);
         started++;
         node.register(Instance.of(service, service + "-" + started, "127.0.0.1", 8000 + started)
@@ -166,13 +166,13 @@ public final class TestCluster implements AutoCloseable {
      * Starts a node at an address that need not be a loopback address. It is not listed among the
      * nodes for which this cluster waits, and the caller must close it.
      */
-    RunningNode startApart(String host, int port, Instance instance) {
+    Node startApart(String host, int port, Instance instance) {
         NodeConfig config = NodeConfig.local()
                 .cluster("test")
                 .bind(host, port)
                 .key(key)
                 .seeds(address(0).toString());
-        RunningNode node = RunningNode.start(config, List.of(), Network.SOCKETS);
+        Node node = Node.start(config, List.of(), Network.SOCKETS);
         node.register(instance);
         return node;
     }
@@ -181,7 +181,7 @@ public final class TestCluster implements AutoCloseable {
         return nodes.get(node).self().address();
     }
 
-    private static long instances(RunningNode node) {
+    private static long instances(Node node) {
         return node.catalog().services().stream()
                 .mapToLong(service -> node.catalog().all(service).size())
                 .sum();
@@ -200,6 +200,6 @@ public final class TestCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.forEach(RunningNode::close);
+        nodes.forEach(Node::close);
     }
 }

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -34,9 +34,9 @@ class FixedAddressServiceTest {
     /** Makes the server close the connection without an answer. */
     private static final int NO_ANSWER = 0;
 
-    private final RunningNode first = RunningNode.start(NodeConfig.local());
-    private final RunningNode second =
-            RunningNode.start(NodeConfig.local().seeds(first.self().address().toString()));
+    private final Node first = Node.start(NodeConfig.local());
+    private final Node second =
+            Node.start(NodeConfig.local().seeds(first.self().address().toString()));
 
     @AfterEach
     void close() {
@@ -45,7 +45,7 @@ class FixedAddressServiceTest {
     }
 
     /** Returns the services of these options. The first word is the value of {@code --service}. */
-    private static List<FixedAddressService> services(RunningNode node, String options) {
+    private static List<FixedAddressService> services(Node node, String options) {
         return CommandLine.populateCommand(new ServiceOptions(), ("--service " + options).split(" "))
                 .services()
                 .stream()
@@ -53,7 +53,7 @@ class FixedAddressServiceTest {
                 .toList();
     }
 
-    private static FixedAddressService service(RunningNode node, String options) {
+    private static FixedAddressService service(Node node, String options) {
         return services(node, options).get(0);
     }
 
@@ -63,7 +63,7 @@ class FixedAddressServiceTest {
         service.publish(first);
     }
 
-    private static void report(FixedAddressService service, TcpProbe.Result result, RunningNode node) {
+    private static void report(FixedAddressService service, TcpProbe.Result result, Node node) {
         service.update(result, Optional.empty());
         service.publish(node);
     }
@@ -72,7 +72,7 @@ class FixedAddressServiceTest {
         await(() -> listed(second).stream().anyMatch(it -> it.instance().status() == status));
     }
 
-    private static List<CatalogEntry> listed(RunningNode node) {
+    private static List<CatalogEntry> listed(Node node) {
         return node.catalog().all("db");
     }
 

@@ -8,7 +8,7 @@ import io.gossipdiscovery.calls.internal.balancer.CheckRequest;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.common.BackgroundLog;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.calls.ConnectionFailure;
 import io.gossipdiscovery.internal.report.history.HistoryEntry;
 import io.gossipdiscovery.internal.report.history.HistoryEntry.Kind;
@@ -40,7 +40,7 @@ public final class BalancerNodeAdapter {
      * The node whose diagnostics currently monitor the calls to this service. Restarting the
      * application context creates a new node.
      */
-    private final AtomicReference<@Nullable RunningNode> watchedBy = new AtomicReference<>();
+    private final AtomicReference<@Nullable Node> watchedBy = new AtomicReference<>();
 
     /** The port checks that the node was last told about. */
     private volatile List<CheckRequest> wantedChecks = List.of();
@@ -90,24 +90,24 @@ public final class BalancerNodeAdapter {
      * checks, and logs its pending events.
      */
     void update() {
-        RunningNode running = node.runningNode().orElse(null);
+        Node running = node.runningNode().orElse(null);
         if (running != null && watchedBy.get() != running && watchedBy.getAndSet(running) != running) {
             NodeCalls.of(running).add(named);
         }
         List<CheckRequest> wanted = balancer.wantedChecks();
         if (running != null && wanted != wantedChecks) {
             wantedChecks = wanted;
-            running.diagnostics().startChecksSoon();
+            running.callers().startChecksSoon();
         }
         balancer.takeEvents(it -> add(it, running));
     }
 
     /** Tells the node where the load balancer has found an instance for a call. */
     void found(Found where) {
-        node.runningNode().ifPresent(it -> it.diagnostics().missingServices().add(service, where, Instant.now()));
+        node.runningNode().ifPresent(it -> it.callers().missingServices().add(service, where, Instant.now()));
     }
 
-    private void add(BalancerEvent event, @Nullable RunningNode running) {
+    private void add(BalancerEvent event, @Nullable Node running) {
         Optional<CatalogEntry> entry = find(event.target());
         String name = entry.map(
                         it -> it.instance().service() + "/" + it.instance().id())
@@ -162,29 +162,29 @@ public final class BalancerNodeAdapter {
      * Records that the load balancer has ejected an instance. Unless the connection merely timed out, the failure is
      * also reported to the instance's node, which can then warn that it may have registered a wrong address.
      */
-    private static void ejected(RunningNode running, CatalogEntry entry, ConnectionFailure failure) {
+    private static void ejected(Node running, CatalogEntry entry, ConnectionFailure failure) {
         addToHistory(running, entry, Kind.EJECTED, failure.name());
         if (failure != ConnectionFailure.TIMED_OUT) {
-            running.diagnostics().reportUnreachable(entry.node(), entry.instance());
+            running.callers().reportUnreachable(entry.node(), entry.instance());
         }
     }
 
-    private static void addToHistory(RunningNode running, CatalogEntry entry, Kind kind, String detail) {
+    private static void addToHistory(Node running, CatalogEntry entry, Kind kind, String detail) {
         Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
         running.members().stream()
                 .filter(it -> it.id().equals(entry.node()))
                 .findAny()
                 .map(member -> new HistoryEntry(now, kind, member).withDetail(detail))
-                .ifPresent(running.diagnostics()::addToHistory);
+                .ifPresent(running.history()::add);
     }
 
     /** Tells the node that a call has started, so that it probes the instance unless that answers soon. */
     void started(Target instance, long nowNanos) {
-        node.runningNode().ifPresent(it -> it.diagnostics().unansweredCalls().started(service, instance, nowNanos));
+        node.runningNode().ifPresent(it -> it.callers().unansweredCalls().started(service, instance, nowNanos));
     }
 
     void answered(Target instance) {
-        node.runningNode().ifPresent(it -> it.diagnostics().unansweredCalls().answered(instance));
+        node.runningNode().ifPresent(it -> it.callers().unansweredCalls().answered(instance));
     }
 
     /**

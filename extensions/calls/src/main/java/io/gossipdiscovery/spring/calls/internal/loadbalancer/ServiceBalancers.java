@@ -42,7 +42,7 @@ public final class ServiceBalancers implements Balancers {
 
     private static Optional<Instance> lastTerminated(NodeLifecycle node, String service) {
         return node.runningNode().stream()
-                .flatMap(it -> it.diagnostics().terminatedInstances().stream())
+                .flatMap(it -> it.history().terminatedInstances().stream())
                 .map(TerminatedInstance::instance)
                 .filter(it -> it.service().equalsIgnoreCase(service))
                 .reduce((earlier, later) -> later);

@@ -5,7 +5,7 @@ import io.gossipdiscovery.calls.internal.balancer.CallWindow;
 import io.gossipdiscovery.calls.internal.metrics.ServedRequests;
 import io.gossipdiscovery.calls.internal.metrics.ServedRequests.Failure;
 import io.gossipdiscovery.internal.common.BackgroundLog;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
@@ -99,7 +99,7 @@ public abstract class ServedRequestHandler<C extends Observation.Context>
     @Override
     public void onStart(C context) {
         Setup ready = setup;
-        RunningNode node = ready == null ? null : ready.node.runningNode().orElse(null);
+        Node node = ready == null ? null : ready.node.runningNode().orElse(null);
         try {
             if (ready != null && node != null && isCounted(context, ready)) {
                 ServedRequests requests = NodeCalls.of(node).local().served();

@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.NodeId;
@@ -52,8 +52,8 @@ class Clients {
         final Set<NodeId> from = ConcurrentHashMap.newKeySet();
 
         @Override
-        public RunningNode start(NodeConfig config, SeedSource... seeds) {
-            return RunningNode.start(config, List.of(seeds), Network.SOCKETS, this);
+        public Node start(NodeConfig config, SeedSource... seeds) {
+            return Node.start(config, List.of(seeds), Network.SOCKETS, this);
         }
 
         @Override

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.spring.calls.Applications;
@@ -54,7 +54,7 @@ class FallbackCheckTest {
                 new Class<?>[] {Clients.class, QuickCheck.class},
                 "gossip.discovery.load-balancer.fallback=http://127.0.0.1:" + port,
                 "spring.cloud.discovery.client.simple.instances.fixed[0].uri=http://127.0.0.1:" + pod.instance.port());
-        RunningNode node = caller.getBean(NodeLifecycle.class).discovery();
+        Node node = caller.getBean(NodeLifecycle.class).discovery();
         for (String service : List.of("fixed", "orders")) {
             node.register(Instance.of(service, "pod", "127.0.0.1", pod.instance.port()));
             await().atMost(LIMIT).until(() -> !node.catalog().all(service).isEmpty());

@@ -9,7 +9,7 @@ import io.gossipdiscovery.calls.internal.balancer.Balancer;
 import io.gossipdiscovery.calls.internal.balancer.Call;
 import io.gossipdiscovery.calls.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.common.BackgroundLog;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.history.HistoryEntry;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -52,7 +52,7 @@ class OutlierReportTest {
     private ConfigurableApplicationContext shop;
     private NodeLifecycle node;
     private Balancer<ServiceInstance> balancer;
-    private RunningNode provider;
+    private Node provider;
 
     private String service;
     private int services;
@@ -73,8 +73,7 @@ class OutlierReportTest {
     @BeforeEach
     void register() {
         service = "stock" + ++services;
-        provider = RunningNode.start(
-                Provider.config(node.discovery().self().address().toString(), node.cluster()));
+        provider = Node.start(Provider.config(node.discovery().self().address().toString(), node.cluster()));
         List.of(1, 2, BAD).forEach(port -> provider.register(instance(port)));
         awaitCallable(3);
         choose();
@@ -141,7 +140,7 @@ class OutlierReportTest {
 
         call(200, this::fail);
         assertThat(logLines(output)).singleElement().asString().contains("is an outlier", "0 of 40");
-        assertThat(node.discovery().diagnostics().history())
+        assertThat(node.discovery().history().entries())
                 .filteredOn(it -> it.kind() == HistoryEntry.Kind.OUTLIER)
                 .filteredOn(it -> it.member().id().equals(provider.self()))
                 .hasSize(1);

@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 
 import com.sun.net.httpserver.HttpServer;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
@@ -57,7 +57,7 @@ final class Provider implements AutoCloseable {
         server.start();
         instance = Instance.of(service, id, "127.0.0.1", server.getAddress().getPort())
                 .withMetadata(Map.of("API_VERSION", "1.0"));
-        node = new NodeLifecycle(config(seeds, cluster), Duration.ofSeconds(1), Duration.ZERO, RunningNode::start);
+        node = new NodeLifecycle(config(seeds, cluster), Duration.ofSeconds(1), Duration.ZERO, Node::start);
         node.start();
         node.discovery().register(instance);
     }

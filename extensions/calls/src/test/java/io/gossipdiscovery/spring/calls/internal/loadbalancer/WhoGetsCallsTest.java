@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.node.RunningNode;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.history.HistoryEntry;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -122,7 +122,7 @@ class WhoGetsCallsTest {
         provider("steady");
         Instance restarted = Instance.of(service, "restarted", "127.0.0.1", 1);
         NodeConfig config = NodeConfig.local().cluster(node().cluster()).seeds(seed());
-        RunningNode process = startProcess(config, restarted);
+        Node process = startProcess(config, restarted);
         for (int i = 0; i < 4; i++) {
             answered(caller, Caller.REST_CLIENT); // ejects it
             process.close();
@@ -160,7 +160,7 @@ class WhoGetsCallsTest {
         assertThat(answered(withoutEjection, client)).isEqualTo(CALLS);
     }
 
-    private static RunningNode node() {
+    private static Node node() {
         return caller.getBean(NodeLifecycle.class).discovery();
     }
 
@@ -175,8 +175,8 @@ class WhoGetsCallsTest {
         return provider;
     }
 
-    private RunningNode startProcess(NodeConfig config, Instance instance) {
-        RunningNode process = RunningNode.start(config);
+    private Node startProcess(NodeConfig config, Instance instance) {
+        Node process = Node.start(config);
         started.add(process);
         process.register(instance);
         awaitKnown(process, instance);
@@ -188,7 +188,7 @@ class WhoGetsCallsTest {
         awaitKnown(provider.node.discovery(), instance);
     }
 
-    private void awaitKnown(RunningNode owner, Instance instance) {
+    private void awaitKnown(Node owner, Instance instance) {
         for (ConfigurableApplicationContext context : List.of(caller, withoutEjection)) {
             NodeLifecycle node = context.getBean(NodeLifecycle.class);
             await().atMost(LIMIT)
@@ -229,7 +229,7 @@ class WhoGetsCallsTest {
     }
 
     private long ejections() {
-        return node().diagnostics().history().stream()
+        return node().history().entries().stream()
                 .filter(entry -> entry.kind() == HistoryEntry.Kind.EJECTED)
                 .filter(entry -> entry.member().name().startsWith(service + "/"))
                 .count();

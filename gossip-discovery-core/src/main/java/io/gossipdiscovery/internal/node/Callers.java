@@ -1,0 +1,80 @@
+package io.gossipdiscovery.internal.node;
+
+import io.gossipdiscovery.internal.catalog.Caller;
+import io.gossipdiscovery.internal.catalog.UnansweredCalls;
+import io.gossipdiscovery.internal.node.supervisor.ProtocolRuntime;
+import io.gossipdiscovery.internal.report.problems.MissingServiceTracker;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.Subscription;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** The load balancers of a node, and what they report to it about their calls. Thread-safe. No method blocks. */
+public final class Callers {
+    private final CatalogDriver driver;
+    private final PortChecker checker;
+    private final Supplier<ProtocolRuntime> runtime;
+    private final MissingServiceTracker missingServices = new MissingServiceTracker();
+    private final UnansweredCalls unansweredCalls = new UnansweredCalls(this::sweepIn);
+
+    Callers(CatalogDriver driver, PortChecker checker, Supplier<ProtocolRuntime> runtime) {
+        this.driver = driver;
+        this.checker = checker;
+        this.runtime = runtime;
+    }
+
+    /**
+     * Adds a caller until the subscription is closed. The node then runs the port checks that the caller needs, and
+     * includes the caller's problems in its own.
+     */
+    public Subscription add(Caller caller) {
+        driver.callers().add(caller);
+        startChecksSoon();
+        return () -> driver.callers().remove(caller);
+    }
+
+    /** Returns a live view of the callers. */
+    public List<Caller> list() {
+        return Collections.unmodifiableList(driver.callers());
+    }
+
+    /** Tells the node that a caller has asked for a port check. */
+    public void startChecksSoon() {
+        checker.startChecksSoon();
+    }
+
+    /** Returns the tracker to which load balancers report where they have found an instance for each call. */
+    public MissingServiceTracker missingServices() {
+        return missingServices;
+    }
+
+    /** Returns the object to which load balancers report the start of each call, and each response. */
+    public UnansweredCalls unansweredCalls() {
+        return unansweredCalls;
+    }
+
+    /**
+     * Reports to another node that this application cannot connect to one of its instances. That
+     * node logs a warning and adds the instance to its {@link NodeDiagnostics#unreachableInstances}.
+     *
+     * @param owner the node that registers the instance
+     */
+    public void reportUnreachable(NodeId owner, Instance instance) {
+        runtime.get().command((swim, now) -> swim.sendUnreachable(now, owner, instance.host(), instance.port()));
+    }
+
+    private void sweepIn(long nanos) {
+        ProtocolRuntime current = runtime.get();
+        Runnable sweep = () -> current.command((swim, now) -> unansweredCalls.sweep(
+                driver.catalog(), members -> swim.probeOnDemand(now, members), System.nanoTime()));
+        try {
+            current.eventLoop().schedule(sweep, nanos, TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException e) {
+            // The node is closed or restarts, which must not fail the application's call.
+        }
+    }
+}
