@@ -63,7 +63,10 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
         }
     }
 
-    /** Returns whether Spring's test support has called the current code. */
+    /**
+     * Returns whether Spring's test support has called the current code. Spring offers no other sign of every kind of
+     * test, and Spring Boot's DevTools inspect the stack in the same way.
+     */
     public static boolean isInTest() {
         return StackWalker.getInstance()
                 .walk(frames ->

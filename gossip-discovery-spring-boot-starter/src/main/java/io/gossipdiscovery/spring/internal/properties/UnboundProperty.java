@@ -111,11 +111,6 @@ record UnboundProperty(String name, String source) {
                 : name.toString();
     }
 
-    /** Returns whether the name suggests that the property belongs to lanes, which have been removed. */
-    boolean looksLikeLane() {
-        return name.matches("(?is)gossip[._]discovery[._]lane.*");
-    }
-
     /** Returns whether the name suggests that the property is meant to protect something. */
     boolean looksLikeSecurity() {
         return SECURITY_WORD.matcher(name).find();

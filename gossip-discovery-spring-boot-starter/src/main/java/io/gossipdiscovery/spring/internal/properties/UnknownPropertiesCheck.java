@@ -22,8 +22,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
 /**
- * Fails the startup if a security property would have no effect, or if the application still asks
- * for a lane, which used to keep ordinary calls away from it. Other unknown properties cause only a
+ * Fails the startup if a security property would have no effect. Other unknown properties cause only a
  * warning, because applications with different versions of this library often share their
  * configuration.
  *
@@ -69,13 +68,6 @@ public final class UnknownPropertiesCheck implements BeanFactoryInitializer<List
         requireKeysWithoutGap();
         List<UnboundProperty> unbound = UnboundProperty.findIn(context.getEnvironment());
         for (UnboundProperty it : unbound) {
-            if (it.looksLikeLane()) {
-                throw new InvalidGossipPropertyException(
-                        it.name(),
-                        "is set, but lanes have been removed. This application would become an ordinary instance of its service and get everybody's calls",
-                        "In \"%s\", remove %s. If the application must not get these calls, run it in a cluster of its own with %s.cluster."
-                                .formatted(it.source(), it.name(), PREFIX));
-            }
             if (!it.looksLikeSecurity() && reported.add(it.name())) {
                 log.warn(
                         "{} is ignored, because this version has no such property. It is set in \"{}\".",

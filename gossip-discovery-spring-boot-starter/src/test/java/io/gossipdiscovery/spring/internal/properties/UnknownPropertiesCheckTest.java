@@ -68,23 +68,6 @@ class UnknownPropertiesCheckTest {
         assertThat(output).contains(name + " looks like a security", variable + " looks like a security");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aLeftoverLaneStopsTheStart(boolean isEnabled, CapturedOutput output) {
-        String enabled = "gossip.discovery.enabled=" + isEnabled;
-
-        startFails(enabled, "gossip.discovery.lane=pr-42");
-        assertRefused(withVariables(Map.of("GOSSIP_DISCOVERY_LANE", "")), "--" + enabled);
-        assertRefused(onlyTheCheck(), "--gossip.discovery.lane-services=orders", "--" + enabled);
-
-        assertThat(output)
-                .containsSubsequence(
-                        "gossip.discovery.lane is set, but lanes have been removed",
-                        "remove gossip.discovery.lane.",
-                        "remove GOSSIP_DISCOVERY_LANE.",
-                        "remove gossip.discovery.lane-services.");
-    }
-
     @Test
     void aGapInTheListOfKeysIsReportedWithoutTheKey(CapturedOutput output) {
         startFails("gossip.discovery.security.key[1]=" + KEY);
