@@ -3,18 +3,14 @@ package io.gossipdiscovery.spring.autoconfigure;
 import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
 import io.gossipdiscovery.spring.internal.actuator.GossipHealthIndicator;
 import io.gossipdiscovery.spring.internal.actuator.GossipInfoContributor;
-import io.gossipdiscovery.spring.internal.actuator.HealthGroupCheck;
 import io.gossipdiscovery.spring.internal.actuator.JoinReadinessIndicator;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.discovery.Balancers;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
 import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
-import io.gossipdiscovery.spring.internal.registration.GossipAutoServiceRegistration;
-import io.gossipdiscovery.spring.internal.registration.GossipPauseHandler;
-import io.gossipdiscovery.spring.internal.registration.GossipServiceRegistry;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.spring.spi.StatusOverride;
+import io.gossipdiscovery.spring.serviceregistry.GossipServiceRegistry;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -25,9 +21,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.availability.ApplicationAvailability;
-import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -83,22 +77,6 @@ public final class GossipActuatorAutoConfiguration {
                     node, join, new Status(properties.health().isolatedStatus()));
         }
 
-        @Bean("gossip.healthGroupCheck")
-        @ConditionalOnMissingBean
-        @ConditionalOnBean(GossipAutoServiceRegistration.class)
-        HealthGroupCheck gossipHealthGroupCheck(
-                GossipAutoServiceRegistration registration,
-                ObjectProvider<HealthEndpoint> endpoint,
-                ObjectProvider<HealthEndpointGroups> groups,
-                GossipDiscoveryProperties properties) {
-            return new HealthGroupCheck(
-                    registration,
-                    endpoint,
-                    groups,
-                    properties.registration().healthGroup(),
-                    properties.registration().healthCheckInterval());
-        }
-
         /**
          * Replaces Spring Boot's readiness indicator, which backs off because this bean has the
          * same name.
@@ -109,17 +87,6 @@ public final class GossipActuatorAutoConfiguration {
         JoinReadinessIndicator readinessStateHealthIndicator(
                 ApplicationAvailability availability, StartupJoin join, ObjectProvider<HealthEndpointGroups> groups) {
             return new JoinReadinessIndicator(availability, join, groups);
-        }
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(name = "org.springframework.cloud.context.restart.PauseHandler")
-    @ConditionalOnBean(GossipAutoServiceRegistration.class)
-    static class StatusConfiguration {
-        @Bean("gossip.pauseHandler")
-        @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-        GossipPauseHandler gossipPauseHandler(StatusOverride status) {
-            return new GossipPauseHandler(status);
         }
     }
 }

@@ -5,8 +5,7 @@
  * should not use it, and a module must have the same version as the starter.
  *
  * <p>A module provides a {@link io.gossipdiscovery.spring.spi.RegistryMerger} as a bean. The
- * starter provides the beans {@link io.gossipdiscovery.spring.spi.MonitoredInstances} and {@link
- * io.gossipdiscovery.spring.spi.StatusOverride}.
+ * starter provides the bean {@link io.gossipdiscovery.spring.spi.MonitoredInstances}.
  */
 @NullMarked
 package io.gossipdiscovery.spring.spi;

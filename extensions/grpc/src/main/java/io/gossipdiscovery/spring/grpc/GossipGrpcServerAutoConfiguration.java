@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.grpc;
 
 import io.gossipdiscovery.spring.autoconfigure.ConditionalOnGossipDiscoveryEnabled;
-import io.gossipdiscovery.spring.registration.RegisteredServer;
+import io.gossipdiscovery.spring.serviceregistry.RegisteredServer;
 import io.grpc.BindableService;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;

@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.grpc;
 
 import io.gossipdiscovery.grpc.internal.GrpcPort;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spring.registration.RegisteredServer;
+import io.gossipdiscovery.spring.serviceregistry.RegisteredServer;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;

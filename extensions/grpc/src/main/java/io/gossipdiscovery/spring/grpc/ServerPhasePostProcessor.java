@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.grpc;
 
-import io.gossipdiscovery.spring.registration.RegisteredServer;
+import io.gossipdiscovery.spring.serviceregistry.RegisteredServer;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

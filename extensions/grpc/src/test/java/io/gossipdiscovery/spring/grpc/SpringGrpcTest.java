@@ -13,7 +13,7 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.spring.registration.GossipRegistration;
+import io.gossipdiscovery.spring.serviceregistry.GossipRegistration;
 import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;

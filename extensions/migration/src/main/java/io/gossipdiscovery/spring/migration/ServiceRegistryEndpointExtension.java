@@ -1,8 +1,8 @@
 package io.gossipdiscovery.spring.migration;
 
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.spring.registration.GossipRegistration;
-import io.gossipdiscovery.spring.spi.StatusOverride;
+import io.gossipdiscovery.spring.serviceregistry.GossipAutoServiceRegistration;
+import io.gossipdiscovery.spring.serviceregistry.GossipRegistration;
 import java.util.Arrays;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
@@ -54,7 +54,7 @@ abstract class ServiceRegistryEndpointExtension {
         if (ofEndpoint == null || ofEndpoint instanceof GossipRegistration) {
             return;
         }
-        StatusOverride gossip = beans.getBean(StatusOverride.class);
+        GossipAutoServiceRegistration gossip = beans.getBean(GossipAutoServiceRegistration.class);
         if (status.equalsIgnoreCase("UP") || status.equalsIgnoreCase("CANCEL_OVERRIDE")) {
             gossip.cancelOverride();
         } else {

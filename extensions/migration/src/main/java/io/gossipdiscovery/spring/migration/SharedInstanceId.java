@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.migration;
 
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spring.registration.RegistrationCustomizer;
+import io.gossipdiscovery.spring.serviceregistry.RegistrationCustomizer;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -190,6 +190,11 @@ public final class BindMapping {
         return OwnAddresses.has(address);
     }
 
+    /** Returns the address at which other machines most likely reach this one, or the given default if there is none. */
+    public static Address likeliestAddress(Address otherwise) {
+        return OwnAddresses.likeliestAddress().orElse(otherwise);
+    }
+
     private static Address resolve(String property, String value) {
         String host = value.trim();
         try {

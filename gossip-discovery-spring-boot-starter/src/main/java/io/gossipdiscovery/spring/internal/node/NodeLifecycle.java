@@ -4,10 +4,14 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.catalog.records.InstanceHostValidator;
 import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,6 +78,28 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     /** Returns the properties of the node. */
     public NodeConfig config() {
         return config;
+    }
+
+    /** Returns whether the node listens only on loopback. */
+    public boolean isLoopback() {
+        return config.bind().isLoopback();
+    }
+
+    /** Returns the address of the running node, or else the one that it will probably have. */
+    public Address address() {
+        return running().map(it -> it.self().address()).orElseGet(this::expectedAddress);
+    }
+
+    private Address expectedAddress() {
+        BindConfig bind = config.bind();
+        Address given = Address.of(bind.advertisedAddress().isEmpty() ? bind.address() : bind.advertisedAddress(), 1);
+        return given.isWildcard() ? BindMapping.likeliestAddress(given) : given;
+    }
+
+    /** Returns why other nodes would reject the addresses of an instance. It is empty while the node is not running. */
+    public Optional<String> forbiddenHost(Instance instance) {
+        return running()
+                .flatMap(it -> InstanceHostValidator.at(it.self().address()).problem(instance));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.spring.internal.properties;
 
-import io.gossipdiscovery.internal.config.BindConfig;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -85,7 +84,7 @@ public enum OldRegistryOptOutCheck {
      *
      * @throws InvalidGossipPropertyException with instructions for opting in or out of gossip
      */
-    public void check(Environment environment, BindConfig bind) {
+    public void check(Environment environment, boolean isLoopback) {
         Binder binder = Binder.get(environment);
         if (!value(binder, gossipProperty).isEmpty() || TestIsolation.isIsolated(environment)) {
             return;
@@ -93,7 +92,7 @@ public enum OldRegistryOptOutCheck {
         properties.stream()
                 .filter(property -> OFF.matcher(value(binder, property)).matches())
                 .findFirst()
-                .ifPresent(property -> report(property, value(binder, property), bind.isLoopback()));
+                .ifPresent(property -> report(property, value(binder, property), isLoopback));
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.platform.shop;
 
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.spring.spi.StatusOverride;
+import io.gossipdiscovery.spring.serviceregistry.GossipAutoServiceRegistration;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
@@ -29,7 +29,7 @@ class ProviderController {
     static final Duration WORK = Duration.ofMillis(20);
 
     final String hostName;
-    private final ObjectProvider<StatusOverride> status;
+    private final ObjectProvider<GossipAutoServiceRegistration> status;
     private final ApplicationEventPublisher events;
 
     /** The client of the service to which this application passes its calls, if there is one. */
@@ -41,7 +41,7 @@ class ProviderController {
 
     ProviderController(
             Environment environment,
-            ObjectProvider<StatusOverride> status,
+            ObjectProvider<GossipAutoServiceRegistration> status,
             ApplicationEventPublisher events,
             RestClient.Builder loadBalanced,
             RestClientBuilderConfigurer configurer) {

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bench.app.outlier;
 
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spring.registration.GossipRegistration;
+import io.gossipdiscovery.spring.serviceregistry.GossipRegistration;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;

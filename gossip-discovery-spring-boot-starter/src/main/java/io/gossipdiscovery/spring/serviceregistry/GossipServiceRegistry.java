@@ -1,0 +1,311 @@
+package io.gossipdiscovery.spring.serviceregistry;
+
+import io.gossipdiscovery.annotation.UnstableApi;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spring.node.GossipNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Registers instances of this application, so that other nodes find them, and decides which status they see.
+ * Thread-safe.
+ *
+ * <p>An operator can override the status of an instance with {@link #setStatus}, for example
+ * through the {@code serviceregistry} endpoint. Setting {@link #CANCEL_OVERRIDE} removes the
+ * override. For an automatically registered instance, setting {@code UP} also removes it, so that
+ * the status follows the application's readiness again.
+ *
+ * <p>At shutdown, an instance that is {@code UP} becomes {@code DRAINING}. Any other status is left
+ * unchanged.
+ *
+ * @since 0.1.0
+ */
+// Not final, so that Spring AOP can create a class-based proxy if an aspect matches this bean.
+public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration>, SmartLifecycle {
+    /** Value for {@link #setStatus} that removes a status override. */
+    public static final String CANCEL_OVERRIDE = "CANCEL_OVERRIDE";
+
+    /** Maximum time to wait for other nodes to acknowledge this application's registration. */
+    private static final Duration MAX_WAIT = Duration.ofSeconds(2);
+
+    private static final Logger log = LoggerFactory.getLogger(GossipServiceRegistry.class);
+
+    private final GossipNode node;
+    private final Map<Instance.Key, GossipRegistration> registered = new LinkedHashMap<>();
+    private final Map<Instance.Key, InstanceStatus> overrides = new HashMap<>();
+
+    /** The state of each application context that registers automatically, by its main registration. */
+    private final Map<GossipRegistration, Application> applications = new HashMap<>();
+
+    private Shutdown shutdown = Shutdown.NOT_BEGUN;
+
+    private boolean running;
+
+    /** The automatic registrations of an application context, and what it contributes to their status. */
+    record Application(
+            List<GossipRegistration> registrations,
+            InstanceStatus readiness,
+            List<InstanceStatus> checks,
+            boolean isStopping) {}
+
+    /** How far the shutdown of the context that owns the node has got. */
+    private enum Shutdown {
+        NOT_BEGUN,
+        DRAINING,
+        WITHDRAWN
+    }
+
+    /** Creates a registry that publishes instances through the given node. */
+    @UnstableApi
+    public GossipServiceRegistry(GossipNode node) {
+        this.node = node;
+    }
+
+    /**
+     * Registers an instance, or replaces the one with the same service and id. If the node has not
+     * started yet, the instance is registered when it starts.
+     *
+     * @throws IllegalArgumentException if this node's instances exceed the metadata size limit
+     */
+    @Override
+    public synchronized void register(@Nullable GossipRegistration registration) {
+        if (registration == null) {
+            return;
+        }
+        publish(registration);
+        add(registration);
+    }
+
+    /**
+     * Replaces the automatic registrations of a context in one change. If it throws, nothing
+     * is registered.
+     *
+     * @throws IllegalArgumentException if this node's instances exceed the metadata size limit
+     */
+    synchronized void register(GossipRegistration main, Application application) {
+        Application before = applications.getOrDefault(main, application);
+        List<Instance.Key> removed = new ArrayList<>(registered.keySet());
+        removed.removeIf(key -> !before.registrations().contains(registered.get(key)));
+        setState(main, application);
+        List<Instance> added =
+                application.registrations().stream().map(this::asPublished).toList();
+        node.running().ifPresent(running -> running.replace(removed, added));
+        removed.forEach(registered::remove);
+        application.registrations().forEach(this::add);
+    }
+
+    /** Publishes a change of a context's readiness or checks, or the start of its shutdown. Registers nothing. */
+    synchronized void update(GossipRegistration main, Application application) {
+        setState(main, application);
+        application.registrations().forEach(this::update);
+    }
+
+    private void setState(GossipRegistration main, Application application) {
+        applications.put(main, application);
+        // GossipRegistration.instance() shows the status without an operator's override.
+        InstanceStatus own =
+                StatusRule.decide(application.readiness(), application.checks(), null, application.isStopping());
+        application.registrations().forEach(it -> it.setStatus(own));
+    }
+
+    private void add(GossipRegistration registration) {
+        registered.put(registration.instance().key(), registration);
+        registration.onMetadataChange(() -> update(registration));
+    }
+
+    /** Publishes changes of a registration. Does nothing if it is not registered. */
+    private synchronized void update(GossipRegistration registration) {
+        if (registered.get(registration.instance().key()) == registration) {
+            publish(registration);
+        }
+    }
+
+    /** Takes a registration out of service until an operator changes its status. */
+    synchronized void takeOutOfService(GossipRegistration registration) {
+        overrides.put(registration.instance().key(), InstanceStatus.OUT_OF_SERVICE);
+        update(registration);
+    }
+
+    /** Transfers an operator's status override to the instance that replaces another one. */
+    synchronized void moveOverride(Instance.Key from, Instance.Key to) {
+        InstanceStatus status = overrides.remove(from);
+        if (status != null) {
+            overrides.put(to, status);
+        }
+    }
+
+    /** Begins the shutdown. Until the next {@link #start}, callers see {@code DRAINING} in place of {@code UP}. */
+    synchronized void drain() {
+        shutdown = Shutdown.DRAINING;
+        registered.values().forEach(this::publish);
+        // The application may also have registered instances with the node itself.
+        node.running().ifPresent(running -> running.drain(Duration.ZERO));
+    }
+
+    /** Ends the drain, and removes all instances from the node. Those registered by hand return at the next {@link #start}. */
+    synchronized void withdraw() {
+        shutdown = Shutdown.WITHDRAWN;
+        node.running()
+                .ifPresent(running -> running.replace(
+                        running.registered().stream().map(Instance::key).toList(), List.of()));
+    }
+
+    /** Waits up to 2 seconds for all other nodes to learn of this application's instances. */
+    void awaitVisible() {
+        node.running()
+                .ifPresent(running -> running.awaitVisible(1, MAX_WAIT)
+                        .handle((seen, e) -> "ended") // ignore errors, e.g. on stop
+                        .join());
+    }
+
+    @Override
+    public synchronized void deregister(@Nullable GossipRegistration registration) {
+        if (registration == null) {
+            return;
+        }
+        Instance instance = registration.instance();
+        registered.remove(instance.key());
+        overrides.remove(instance.key());
+
+        node.running().ifPresent(running -> running.deregister(instance));
+    }
+
+    /**
+     * Overrides the status of a registered instance. If the override of the application's main
+     * instance is canceled, the overrides of the application's additional services are canceled
+     * too.
+     *
+     * @param status case-insensitive {@link InstanceStatus} name, or {@link #CANCEL_OVERRIDE}
+     * @throws IllegalArgumentException if the status is unknown or the instance is not registered
+     */
+    @Override
+    public synchronized void setStatus(GossipRegistration registration, String status) {
+        Instance.Key key = registration.instance().key();
+        GossipRegistration known = registered.get(key);
+        if (known == null) {
+            throw new IllegalArgumentException(key + " is not registered");
+        }
+        String name = status.trim().toUpperCase(Locale.ROOT);
+        List<GossipRegistration> application =
+                applicationOf(known).map(Application::registrations).orElse(List.of());
+        boolean isPromotion = name.equals(InstanceStatus.UP.name()) && !application.isEmpty();
+        if (isPromotion || name.equals(CANCEL_OVERRIDE)) {
+            for (GossipRegistration it : application.indexOf(known) == 0 ? application : List.of(known)) {
+                overrides.remove(it.instance().key());
+                update(it);
+            }
+        } else {
+            overrides.put(key, parse(name).orElseThrow(() -> unknown(status)));
+            publish(known);
+        }
+        log.info("An operator set the status of {} to {}", key, name);
+    }
+
+    /** Returns the status with the given name, ignoring case. */
+    private static Optional<InstanceStatus> parse(String name) {
+        return Arrays.stream(InstanceStatus.values())
+                .filter(status -> status.name().equalsIgnoreCase(name.trim()))
+                .findFirst();
+    }
+
+    private static IllegalArgumentException unknown(String status) {
+        return new IllegalArgumentException("'%s' is not a status. Use one of %s, or %s"
+                .formatted(status, Arrays.toString(InstanceStatus.values()), CANCEL_OVERRIDE));
+    }
+
+    /**
+     * Returns the status that callers see, or {@code UNKNOWN} if the instance is not registered.
+     */
+    @Override
+    @SuppressWarnings("unchecked") // The interface lets the caller choose the type.
+    public synchronized <T> T getStatus(GossipRegistration registration) {
+        GossipRegistration known = registered.get(registration.instance().key());
+        InstanceStatus status = known == null ? InstanceStatus.UNKNOWN : statusOf(known);
+        return (T) status.name();
+    }
+
+    /** Returns the status that an operator has set for an instance, or empty if there is no override. */
+    @UnstableApi
+    public synchronized Optional<InstanceStatus> override(Instance.Key key) {
+        return Optional.ofNullable(overrides.get(key));
+    }
+
+    /** Deregisters all instances. */
+    @Override
+    public synchronized void close() {
+        List.copyOf(registered.values()).forEach(this::deregister);
+    }
+
+    /**
+     * Publishes the instances that were registered before the node started. If the application context is restarting,
+     * first drops the instances that the application itself has marked as draining. Its automatic registrations are
+     * among them, because their addresses may have changed.
+     */
+    @Override
+    public synchronized void start() {
+        shutdown = Shutdown.NOT_BEGUN;
+        registered
+                .values()
+                .removeIf(it -> it.instance().status() == InstanceStatus.DRAINING
+                        || applicationOf(it).filter(Application::isStopping).isPresent());
+        registered.values().forEach(this::publish);
+        running = true;
+    }
+
+    @Override
+    public synchronized void stop() {
+        running = false;
+    }
+
+    @Override
+    public synchronized boolean isRunning() {
+        return running;
+    }
+
+    /** Starts directly after the node. */
+    @Override
+    public int getPhase() {
+        return GossipNode.PHASE + 1;
+    }
+
+    private void publish(GossipRegistration registration) {
+        if (shutdown != Shutdown.WITHDRAWN) {
+            node.running().ifPresent(running -> running.register(asPublished(registration)));
+        }
+    }
+
+    private Instance asPublished(GossipRegistration registration) {
+        return registration.instance().withStatus(statusOf(registration));
+    }
+
+    private InstanceStatus statusOf(GossipRegistration registration) {
+        Instance instance = registration.instance();
+        Application application =
+                applicationOf(registration).orElse(new Application(List.of(), instance.status(), List.of(), false));
+        return StatusRule.decide(
+                application.readiness(),
+                application.checks(),
+                overrides.get(instance.key()),
+                application.isStopping() || shutdown != Shutdown.NOT_BEGUN);
+    }
+
+    /** Returns the application that has registered an instance automatically, or empty if it was registered by hand. */
+    private Optional<Application> applicationOf(GossipRegistration registration) {
+        return applications.values().stream()
+                .filter(it -> it.registrations().contains(registration))
+                .findFirst();
+    }
+}
