@@ -1,6 +1,8 @@
 package io.gossipdiscovery.spring;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.properties.CanBeAnnotated.Predicates.metaAnnotatedWith;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
@@ -12,17 +14,22 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.properties.CanBeAnnotated;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import io.gossipdiscovery.spring.internal.properties.TestIsolation;
+import io.gossipdiscovery.spring.serviceregistry.GossipServiceRegistryConfiguration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.util.ReflectionUtils;
 
 /** Keeps the rules for the packages of the starter. */
@@ -36,8 +43,9 @@ class ArchitectureTest {
     private static final List<List<String>> LAYERS = List.of(
             List.of("autoconfigure"),
             List.of("actuator"),
-            List.of("monitoring", "registration"),
+            List.of("monitoring", "serviceregistry"),
             List.of("configserver"),
+            List.of("loadbalancer"),
             List.of("discovery", "events"),
             List.of("node"),
             List.of("network"),
@@ -48,6 +56,36 @@ class ArchitectureTest {
             .withImportOption(new DoNotIncludeTests())
             .importPackages("io.gossipdiscovery.spring");
 
+    /** These classes belong to the top layer, also if they lie beside the package-private beans that they create. */
+    private static final DescribedPredicate<CanBeAnnotated> CONFIGURATIONS = metaAnnotatedWith(Configuration.class);
+
+    /** The only classes that may use the core's internal packages, by their job. */
+    private static final Map<String, String> ADAPTERS = Map.of(
+            "configure the node", "ConfigMapping SecurityMapping BindMapping",
+            "run it", "NodeLifecycle NodeStarter SwitchedOffNode",
+            "wait for its cluster", "InitialViewWaiter StartupJoin JoinGateInputs ConfigServerLookup",
+            "read its catalog", "GossipDiscoveryClient ApplicationRouting ChangePublisher HeartbeatThrottle",
+            "connect it to load balancers", "CalledService Balancers",
+            "monitor it", "GossipHealthIndicator GossipMeters NodeMonitoredInstances",
+            "answer the endpoint", "ClusterReporter ClusterDescriber ServiceDescriber RoutingDecisions",
+            "shape the endpoint's JSON", "ClusterDescriptor SelfDescriptor ServiceDescriptor ExplanationDescriptor");
+
+    /** The helpers in {@code internal.common}, such as that for threads, know nothing of a node, so any class may use them. */
+    @Test
+    void onlyNamedClassesUseTheInternalsOfTheCore() {
+        assertThat(CLASSES.stream()
+                        .filter(type -> type.getDirectDependenciesFromSelf().stream()
+                                .map(it -> it.getTargetClass()
+                                        .getBaseComponentType()
+                                        .getPackageName())
+                                .anyMatch(it -> it.matches("io\\.gossipdiscovery\\.internal\\.(?!common).*")))
+                        .map(type -> type.getName().replaceAll(".*\\.|\\$.*", ""))
+                        .distinct())
+                .containsExactlyInAnyOrderElementsOf(ADAPTERS.values().stream()
+                        .flatMap(it -> Stream.of(it.split(" ")))
+                        .toList());
+    }
+
     @Test
     void dependenciesRunDownwards() {
         for (int i = 0; i < LAYERS.size(); i++) {
@@ -57,6 +95,7 @@ class ArchitectureTest {
                 noClasses()
                         .that()
                         .resideInAPackage(ROOT + "." + name)
+                        .and(not(CONFIGURATIONS))
                         .should()
                         .dependOnClassesThat()
                         .resideInAnyPackage(upToHere.stream()
@@ -83,6 +122,9 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackage(ROOT + "autoconfigure")
+                .and(not(CONFIGURATIONS))
+                .and()
+                .haveNameNotMatching(".*Condition(alOn)?.*")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
@@ -96,6 +138,8 @@ class ArchitectureTest {
                 .that()
                 .areDeclaredInClassesThat()
                 .areAnnotatedWith(AutoConfiguration.class)
+                .or()
+                .areDeclaredIn(GossipServiceRegistryConfiguration.class)
                 .and()
                 .doNotHaveModifier(JavaModifier.SYNTHETIC)
                 .should()
@@ -178,7 +222,7 @@ class ArchitectureTest {
     void theHandlingOfCallsReadsNoDescriptionOfAForeignObject() {
         noClasses()
                 .that()
-                .resideInAnyPackage("..internal.discovery")
+                .resideInAnyPackage("..internal.discovery", "..internal.loadbalancer")
                 .should()
                 .callMethodWhere(DescribedPredicate.<JavaMethodCall>describe(
                         "toString() of a Spring object, or of one whose type is unknown",

@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

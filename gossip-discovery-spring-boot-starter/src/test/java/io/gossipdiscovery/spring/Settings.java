@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;
-import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.boot.context.properties.bind.Binder;

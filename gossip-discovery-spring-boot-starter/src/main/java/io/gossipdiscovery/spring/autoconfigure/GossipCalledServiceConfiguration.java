@@ -1,10 +1,10 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
-import io.gossipdiscovery.spring.internal.discovery.Balancers;
-import io.gossipdiscovery.spring.internal.discovery.CalledService;
-import io.gossipdiscovery.spring.internal.discovery.LoadBalancerDefaults;
-import io.gossipdiscovery.spring.internal.discovery.SupplierCache;
+import io.gossipdiscovery.spring.internal.loadbalancer.Balancers;
+import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
+import io.gossipdiscovery.spring.internal.loadbalancer.LoadBalancerDefaults;
+import io.gossipdiscovery.spring.internal.loadbalancer.SupplierCache;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;

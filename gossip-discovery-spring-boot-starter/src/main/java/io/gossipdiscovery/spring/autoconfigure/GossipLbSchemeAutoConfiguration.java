@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
-import io.gossipdiscovery.spring.internal.discovery.LbScheme;
+import io.gossipdiscovery.spring.internal.loadbalancer.LbScheme;
 import io.gossipdiscovery.spring.node.GossipNode;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;

@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.discovery.ShadowedRouteWarning;
+import io.gossipdiscovery.spring.internal.loadbalancer.ShadowedRouteWarning;
 import io.gossipdiscovery.spring.node.GossipNode;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -1,18 +1,18 @@
 package io.gossipdiscovery.spring.serviceregistry;
 
-import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
+import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.internal.common.DaemonThreads;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.internal.properties.OldRegistryOptOutCheck;
-import io.gossipdiscovery.spring.internal.properties.RegistrationProperties.InitialStatus;
 import io.gossipdiscovery.spring.internal.properties.UnknownPropertiesCheck;
 import io.gossipdiscovery.spring.internal.serviceregistry.AdditionalServices;
 import io.gossipdiscovery.spring.internal.serviceregistry.OwnInstance;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.properties.RegistrationProperties.InitialStatus;
 import io.gossipdiscovery.spring.serviceregistry.GossipServiceRegistry.Application;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.serviceregistry;
 
-import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
+import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;

@@ -2,11 +2,13 @@ package io.gossipdiscovery.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.spring.Settings;
+import io.gossipdiscovery.spring.actuator.GossipEndpoint;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ExplanationDescriptor;
-import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
-import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.serviceregistry.GossipServiceRegistryConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,8 +51,8 @@ class AheadOfTimeTest {
 
     @Test
     void generatedCodeCreatesTheBeans() throws IOException {
-        assertThat(source(GossipDiscoveryAutoConfiguration.class))
-                .contains("gossipConfig(", "gossipNode(", "gossipDiscoveryClient(");
+        assertThat(source(GossipDiscoveryAutoConfiguration.class)).contains("gossipNode(", "gossipDiscoveryClient(");
+        assertThat(source(GossipServiceRegistryConfiguration.class)).contains("gossipServiceRegistry(", "gossipDrain(");
     }
 
     @Test

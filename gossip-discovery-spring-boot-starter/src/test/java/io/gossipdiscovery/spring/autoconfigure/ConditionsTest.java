@@ -5,17 +5,16 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.spring.Lifecycles;
+import io.gossipdiscovery.spring.actuator.GossipEndpoint;
+import io.gossipdiscovery.spring.actuator.GossipHealthIndicator;
+import io.gossipdiscovery.spring.actuator.GossipInfoContributor;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
-import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
-import io.gossipdiscovery.spring.internal.actuator.GossipHealthIndicator;
-import io.gossipdiscovery.spring.internal.actuator.GossipInfoContributor;
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
 import io.gossipdiscovery.spring.internal.actuator.KeySanitizer;
 import io.gossipdiscovery.spring.internal.discovery.ChangePublisher;
 import io.gossipdiscovery.spring.internal.events.LocalEvents;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.UnknownPropertiesCheck;
 import io.gossipdiscovery.spring.serviceregistry.GossipAutoServiceRegistration;
 import io.gossipdiscovery.spring.serviceregistry.GossipRegistration;
@@ -245,14 +244,10 @@ class ConditionsTest {
 
     @Configuration(proxyBeanMethods = false)
     static class OwnBeans {
-        @Bean
-        NodeConfig ownConfig() {
-            return NodeConfig.local().cluster("own");
-        }
 
         @Bean
-        NodeLifecycle ownNode(NodeConfig config, GossipDiscoveryProperties properties) {
-            return Lifecycles.of(config, Duration.ofSeconds(1));
+        NodeLifecycle ownNode() {
+            return Lifecycles.of(NodeConfig.local().cluster("own"), Duration.ofSeconds(1));
         }
 
         @Bean

@@ -6,8 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.Applications;
-import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
-import io.gossipdiscovery.spring.internal.actuator.GossipHealthIndicator;
+import io.gossipdiscovery.spring.actuator.GossipEndpoint;
+import io.gossipdiscovery.spring.actuator.GossipHealthIndicator;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.time.Duration;
 import java.util.List;
@@ -54,8 +55,7 @@ class SeedSourcesTest {
         await().atMost(LIMIT).until(() -> two.discovery().members().size() == 2);
         String warning = "Cannot look up seed nowhere: on purpose";
         await().atMost(LIMIT).untilAsserted(() -> assertThat(output).containsOnlyOnce(warning));
-        assertThat(context.getBean(GossipEndpoint.class)
-                        .report(null, null, null)
+        assertThat(((ClusterDescriptor) context.getBean(GossipEndpoint.class).report(null, null, null))
                         .self()
                         .seeds())
                 .anySatisfy(seed -> assertThat(seed.failure()).isEqualTo("on purpose"))

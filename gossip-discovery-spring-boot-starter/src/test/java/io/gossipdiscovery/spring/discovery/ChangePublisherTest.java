@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.discovery.ChangePublisher;
 import java.time.Duration;
 import java.util.List;
@@ -28,8 +28,11 @@ class ChangePublisherTest {
     private final SingleNode single = new SingleNode();
     private final List<Object> events = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> testEnded = new CompletableFuture<>();
-    private final ChangePublisher publisher =
-            new ChangePublisher(single.node, this::receive, Router.create(), Duration.ofDays(1));
+    private final ChangePublisher publisher = new ChangePublisher(
+            single.node,
+            this::receive,
+            ApplicationRouting.of(new GossipDiscoveryClient(single.node, 0, List.of())),
+            Duration.ofDays(1));
 
     @BeforeEach
     void start() {
@@ -139,7 +142,11 @@ class ChangePublisherTest {
 
     @Test
     void heartbeatsGoOnWithoutAChange() {
-        try (var frequent = new ChangePublisher(single.node, this::receive, Router.create(), Duration.ofMillis(5))) {
+        try (var frequent = new ChangePublisher(
+                single.node,
+                this::receive,
+                ApplicationRouting.of(new GossipDiscoveryClient(single.node, 0, List.of())),
+                Duration.ofMillis(5))) {
             frequent.start();
             try {
                 await().atMost(LIMIT).until(() -> heartbeats().size() > 10);

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.browser;
 
 import io.gossipdiscovery.internal.report.calls.CallGraph;
+import io.gossipdiscovery.spring.actuator.GossipEndpoint;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.MemberDescriptor;
-import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +43,7 @@ class LargeClusterController {
     ClusterDescriptor report(
             @RequestParam(required = false) @Nullable String version,
             @RequestParam(required = false) @Nullable Boolean calls) {
-        ClusterDescriptor real = endpoint.report(version, null, calls);
+        ClusterDescriptor real = (ClusterDescriptor) endpoint.report(version, null, calls);
         if (real == null) {
             return null;
         }

@@ -229,7 +229,7 @@ class ReleaseTest {
             assertThat(ourFiles(BOOT3_STARTER, jar)).isEqualTo(ourFiles(STARTER, jar));
             assertThat(ourFiles(BOOT3_BUS, jar)).isEqualTo(ourFiles(BUS, jar));
         }
-        String path = "io/gossipdiscovery/spring/internal/actuator/GossipHealthIndicator.java";
+        String path = "io/gossipdiscovery/spring/actuator/GossipHealthIndicator.java";
         assertThat(read(file(BOOT3_STARTER, "-sources.jar"), path))
                 .contains("import org.springframework.boot.actuate.health.HealthIndicator;");
     }

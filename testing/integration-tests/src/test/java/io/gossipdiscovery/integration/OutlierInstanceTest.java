@@ -12,7 +12,7 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.integration.Callers.Caller;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.ServiceBalancers;
-import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
+import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.time.Duration;
@@ -172,7 +172,7 @@ class OutlierInstanceTest {
             if (good != null && polls.incrementAndGet() > 500) {
                 Duration usual = balancer.snapshot(now)
                         .statistics()
-                        .get(ServiceInstances.targetOf(good))
+                        .get(CalledService.targetOf(good))
                         .time();
                 balancer.start(good, now - usual.toNanos()).end(Outcome.SUCCESS, now);
             }

@@ -3,7 +3,7 @@ package io.gossipdiscovery.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.integration.Backend.Arrival;
-import io.gossipdiscovery.spring.internal.discovery.LbScheme;
+import io.gossipdiscovery.spring.internal.loadbalancer.LbScheme;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

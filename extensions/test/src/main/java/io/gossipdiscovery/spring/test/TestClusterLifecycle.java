@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.test;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.test.GossipTestCluster;
 import io.gossipdiscovery.test.internal.MemoryCluster;
@@ -20,7 +20,7 @@ final class TestClusterLifecycle implements SmartLifecycle, AutoCloseable {
 
     TestClusterLifecycle(ClusterSpec spec, MemoryNetwork network, BeanFactory beans) {
         cluster = MemoryCluster.start(
-                network, beans.getBean(NodeConfig.class), spec.instances(), () -> application(beans));
+                network, beans.getBean(NodeLifecycle.class).config(), spec.instances(), () -> application(beans));
     }
 
     GossipTestCluster cluster() {

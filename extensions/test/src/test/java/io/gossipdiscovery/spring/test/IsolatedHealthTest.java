@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.spring.internal.actuator.GossipHealthIndicator;
+import io.gossipdiscovery.spring.actuator.GossipHealthIndicator;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.test.GossipTestCluster;
 import java.time.Duration;

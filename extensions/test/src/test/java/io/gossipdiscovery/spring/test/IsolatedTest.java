@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +58,7 @@ class IsolatedTest {
     }
 
     private NodeConfig config(Class<?> test) {
-        return context(test).getBean(NodeConfig.class);
+        return context(test).getBean(NodeLifecycle.class).config();
     }
 
     private ApplicationContext context(Class<?> test) {

@@ -58,7 +58,7 @@ public record SelfDescriptor(
         /** Other machines can use the node without a key. */
         UNPROTECTED;
 
-        static Encryption of(Node running) {
+        public static Encryption of(Node running) {
             EncryptionStatus status = running.diagnostics().encryption();
             if (!status.acceptsPlain()) {
                 return ON;

@@ -1,4 +1,4 @@
-/** Health, endpoint, info and metrics. */
+/** Builds the endpoint's JSON, the cluster page and the metrics from the node's reports. */
 @NullMarked
 package io.gossipdiscovery.spring.internal.actuator;
 

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.spring.internal.configserver;
 
-import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
+import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
-import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.TestIsolation;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import java.util.List;
 import java.util.Objects;
 import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;

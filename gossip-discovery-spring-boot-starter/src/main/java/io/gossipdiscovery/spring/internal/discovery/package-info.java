@@ -1,4 +1,4 @@
-/** Implements Spring Cloud's {@code DiscoveryClient}, and publishes changes as events. */
+/** Converts the catalog for Spring Cloud's {@code DiscoveryClient}, and publishes changes as events. */
 @NullMarked
 package io.gossipdiscovery.spring.internal.discovery;
 

@@ -5,14 +5,13 @@ import static io.gossipdiscovery.spring.internal.properties.InvalidGossipPropert
 import io.gossipdiscovery.internal.common.UrlParts;
 import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -129,7 +128,9 @@ public final class BindMapping {
                     "Set it to an IP address of this machine, or remove it.");
         }
         GossipDiscoveryProperties.Security security = properties.security();
-        if (!address.isLoopback() && !security.hasKey() && security.mode() != SecurityMode.NONE) {
+        if (!address.isLoopback()
+                && !security.hasKey()
+                && security.mode() != GossipDiscoveryProperties.Security.Mode.NONE) {
             throw new InvalidGossipPropertyException(
                     property,
                     "is "

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.network;
 
-import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.cloud.CloudPlatform;

@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.internal.node;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.records.InstanceHostValidator;
@@ -13,6 +14,7 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,13 +22,16 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringBootVersion;
+import org.springframework.cloud.commons.util.InetUtilsProperties;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.env.Environment;
 
 /**
  * Starts and stops the node with the application context.
@@ -68,6 +73,32 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
         this.config = config;
         this.grace = grace;
         this.starter = starter;
+    }
+
+    /**
+     * Creates the lifecycle of an application's node. Each start after the first reads the properties again, because the
+     * process may have been restored from a checkpoint on another machine.
+     */
+    public static NodeLifecycle of(
+            GossipDiscoveryProperties properties,
+            Environment environment,
+            InetUtilsProperties inetUtils,
+            NodeStarter starter,
+            SeedSource... moreSeeds) {
+        AtomicBoolean hasStarted = new AtomicBoolean();
+        return new NodeLifecycle(
+                ConfigMapping.toConfig(properties, inetUtils),
+                properties.shutdown().grace(),
+                properties.join().waitingTime(),
+                first -> starter.start(
+                        hasStarted.getAndSet(true) ? current(first, environment, inetUtils) : first, moreSeeds));
+    }
+
+    private static NodeConfig current(NodeConfig first, Environment environment, InetUtilsProperties inetUtils) {
+        NodeConfig now = ConfigMapping.toConfig(GossipDiscoveryProperties.current(environment), inetUtils);
+        // Keep the requested ports. They are 0 (any free port) if the default ports were all in use.
+        return now.bind(
+                now.bind().withPorts(first.bind().firstPort(), first.bind().lastPort()));
     }
 
     @Override

@@ -1,13 +1,14 @@
 package io.gossipdiscovery.spring.internal.node;
 
-import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
+import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityConfig;
+import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.transport.encryption.KeySource;
 import io.gossipdiscovery.spring.internal.properties.FileProperty;
-import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,7 +29,7 @@ final class SecurityMapping {
                 "security",
                 () -> NodeConfig.lan()
                         .security()
-                        .withMode(set.mode())
+                        .withMode(SecurityMode.valueOf(set.mode().name()))
                         .withKeys(set.key())
                         .withKeyFile(path));
     }

@@ -4,7 +4,7 @@ import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.internal.node.JoinGate.Reason;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
-import io.gossipdiscovery.spring.internal.properties.JoinProperties;
+import io.gossipdiscovery.spring.properties.JoinProperties;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.internal.properties;
 
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Locale;

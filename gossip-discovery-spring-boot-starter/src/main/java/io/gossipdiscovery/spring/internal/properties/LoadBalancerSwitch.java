@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.properties;
 
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import java.util.List;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;

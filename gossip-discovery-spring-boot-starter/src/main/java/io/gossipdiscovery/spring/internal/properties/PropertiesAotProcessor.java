@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.properties;
 
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.ReflectionHints;

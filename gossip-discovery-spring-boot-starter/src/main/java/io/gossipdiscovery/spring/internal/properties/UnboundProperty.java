@@ -1,7 +1,8 @@
 package io.gossipdiscovery.spring.internal.properties;
 
-import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
+import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,4 +1,4 @@
-/** Properties, their checks and startup error messages. */
+/** The checks of the properties, and the error messages at startup. */
 @NullMarked
 package io.gossipdiscovery.spring.internal.properties;
 

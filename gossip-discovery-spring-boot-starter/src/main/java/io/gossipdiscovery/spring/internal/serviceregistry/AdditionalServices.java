@@ -1,13 +1,13 @@
 package io.gossipdiscovery.spring.internal.serviceregistry;
 
-import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 import static io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException.checked;
+import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
-import io.gossipdiscovery.spring.internal.properties.ServiceProperties;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.properties.ServiceProperties;
 import io.gossipdiscovery.spring.serviceregistry.GossipRegistration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.serviceregistry;
 
-import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
 import static io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException.checked;
+import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.internal.common.UrlParts;
 import io.gossipdiscovery.model.Address;
@@ -9,9 +9,9 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.discovery.SpringMetadata;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
-import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
-import io.gossipdiscovery.spring.internal.properties.RegistrationProperties.Scheme;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.properties.RegistrationProperties.Scheme;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,14 +1,14 @@
 package io.gossipdiscovery.spring.internal.serviceregistry;
 
-import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
+import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.serviceregistry.GossipRegistration;
 import io.gossipdiscovery.spring.serviceregistry.RegistrationCustomizer;
 import java.util.List;

@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
 /** The page's scripts are checked against {@code endpoint.d.ts}, so it must match the records. */
 class EndpointTypesTest {
@@ -29,12 +29,10 @@ class EndpointTypesTest {
 
     @Test
     void thePageHasTheTypesOfTheEndpoint() throws IOException {
-        List<Class<?>> responses = Stream.of(GossipEndpoint.class.getMethods())
-                .filter(method -> method.isAnnotationPresent(ReadOperation.class))
+        List<Class<?>> responses = Stream.of(ClusterReporter.class.getMethods())
                 .<Class<?>>map(Method::getReturnType)
-                .filter(type -> type != String.class && type != List.class)
-                // The operation explain has several types of response.
-                .map(type -> type == Object.class ? ExplanationDescriptor.class : type)
+                .filter(Class::isRecord)
+                .sorted(Comparator.comparing(Class::getName))
                 .toList();
         String expected = HEADER + TypeScriptDeclarations.of(responses);
         if (Boolean.getBoolean("endpoint.rewrite")) {

@@ -13,6 +13,8 @@ import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.actuator.GossipEndpoint;
+import io.gossipdiscovery.spring.actuator.GossipHealthIndicator;
 import io.gossipdiscovery.spring.internal.node.NodeStarter;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
@@ -50,8 +52,7 @@ class FailedNodeTest {
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> health.health().getStatus().equals(Status.DOWN));
         assertThat(health.health().getDetails().get("reason")).asString().contains("OutOfMemoryError");
-        assertThat(stock.getBean(GossipEndpoint.class)
-                        .report(null, null, null)
+        assertThat(((ClusterDescriptor) stock.getBean(GossipEndpoint.class).report(null, null, null))
                         .self()
                         .failure())
                 .isNotNull();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.spring.Applications;
+import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,8 +79,10 @@ class TestIsolationTest {
                 .withUserConfiguration(Applications.WebApplication.class)
                 .withPropertyValues("eureka.client.enabled=false")
                 .run(context -> {
-                    assertThat(context.getBean(NodeConfig.class).cluster()).startsWith("test-");
-                    assertThat(context.getBean(NodeConfig.class).seeds()).isEmpty();
+                    assertThat(context.getBean(NodeLifecycle.class).config().cluster())
+                            .startsWith("test-");
+                    assertThat(context.getBean(NodeLifecycle.class).config().seeds())
+                            .isEmpty();
                 });
     }
 
@@ -155,7 +158,7 @@ class TestIsolationTest {
     }
 
     private NodeConfig config(Class<?> test) {
-        return context(test).getBean(NodeConfig.class);
+        return context(test).getBean(NodeLifecycle.class).config();
     }
 
     private ApplicationContext context(Class<?> test) {

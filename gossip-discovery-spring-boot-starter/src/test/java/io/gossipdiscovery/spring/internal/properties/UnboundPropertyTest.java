@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.properties;
 
-import static io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.PREFIX;
+import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;

@@ -5,8 +5,8 @@ import io.gossipdiscovery.calls.internal.balancer.Call;
 import io.gossipdiscovery.calls.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.report.calls.ConnectionFailure;
 import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
-import io.gossipdiscovery.spring.internal.discovery.ResponseStatus;
-import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
+import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
+import io.gossipdiscovery.spring.internal.loadbalancer.ResponseStatus;
 import java.net.URI;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -58,10 +58,10 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         if (service.isFallback(instance)) {
             service.fallbackCalls.increment();
         } else {
-            node.found(ServiceInstances.sourceOf(instance));
+            node.found(CalledService.sourceOf(instance));
         }
         long now = System.nanoTime();
-        node.started(ServiceInstances.targetOf(instance), now);
+        node.started(CalledService.targetOf(instance), now);
         GatewayAttempts.add(new GatewayAttempts.Attempt(this, request, instance));
         if (isWebSocket(request)) {
             // Do not track a WebSocket as a call: it lasts until the user disconnects, and the
@@ -87,7 +87,7 @@ public final class CallReporter implements LoadBalancerLifecycle<Object, Object,
         }
         if (exception == null) {
             if (chosen != null && chosen.getServer() != null) {
-                node.answered(ServiceInstances.targetOf(chosen.getServer()));
+                node.answered(CalledService.targetOf(chosen.getServer()));
             }
             answered(request, completion.getClientResponse());
         } else {

@@ -6,7 +6,7 @@ import io.gossipdiscovery.internal.common.DaemonThreads;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
-import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
+import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
 import java.time.Duration;
@@ -80,7 +80,7 @@ public final class FallbackCheck implements AutoCloseable {
             log.warn(
                     "The fallback of {} at {} accepts no connection. Calls work now, but would fail if gossip were switched off. Expose that port at the fallback address, for example in the Kubernetes Service, or change {}. If the service has no fallback on purpose, ignore this.",
                     service,
-                    ServiceInstances.targetOf(fallback),
+                    CalledService.targetOf(fallback),
                     FallbackTemplate.PROPERTY);
         }
         if (hasFailed) {

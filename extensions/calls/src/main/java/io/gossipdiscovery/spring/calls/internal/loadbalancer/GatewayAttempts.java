@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 
 import io.gossipdiscovery.internal.catalog.Target;
-import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
+import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,7 @@ final class GatewayAttempts {
             return;
         }
         List<Target> targets = new ArrayList<>(tried(attempt.request));
-        targets.add(ServiceInstances.targetOf(attempt.instance));
+        targets.add(CalledService.targetOf(attempt.instance));
         try {
             data.getAttributes().put(ATTRIBUTE, new History(attempt, targets));
         } catch (UnsupportedOperationException e) {

@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 import io.gossipdiscovery.calls.internal.balancer.CandidateSubset;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.common.BackgroundLog;
-import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
+import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
 import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.util.List;
@@ -109,7 +109,7 @@ final class GossipLoadBalancer implements ReactorServiceInstanceLoadBalancer {
     private static List<Target> triedFor(Request<?> request) {
         return request.getContext() instanceof RetryableRequestContext retry
                         && retry.getPreviousServiceInstance() != null
-                ? List.of(ServiceInstances.targetOf(retry.getPreviousServiceInstance()))
+                ? List.of(CalledService.targetOf(retry.getPreviousServiceInstance()))
                 : GatewayAttempts.tried(request);
     }
 

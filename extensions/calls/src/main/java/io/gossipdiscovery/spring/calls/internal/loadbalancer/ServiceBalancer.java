@@ -10,9 +10,9 @@ import io.gossipdiscovery.internal.report.calls.Snapshot;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
-import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
-import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.Choice;
-import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.LoadBalancer;
+import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.Choice;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.LoadBalancer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +82,7 @@ public final class ServiceBalancer {
         this.service = service;
         this.router = router;
         this.balancer = new Balancer<>(
-                ServiceInstances::targetOf,
+                CalledService::targetOf,
                 () -> ThreadLocalRandom.current().nextDouble(),
                 settings.ejectionTime(),
                 settings.choice() == Choice.ADAPTIVE);
@@ -106,7 +106,7 @@ public final class ServiceBalancer {
         return all.stream().anyMatch(ServiceInstance::isSecure)
                 && all.stream()
                         .anyMatch(it ->
-                                !it.isSecure() && ServiceInstances.targetOf(it).equals(address));
+                                !it.isSecure() && CalledService.targetOf(it).equals(address));
     }
 
     /** Makes the load balancer prefer the instances of a zone. */
@@ -196,7 +196,7 @@ public final class ServiceBalancer {
     synchronized void checked(Target target, boolean connects) {
         if (fallback != null
                 && fallback.connects != connects
-                && target.equals(ServiceInstances.targetOf(fallback.instance))) {
+                && target.equals(CalledService.targetOf(fallback.instance))) {
             fallback.connects = connects;
             update(candidates, source);
         }
@@ -231,7 +231,7 @@ public final class ServiceBalancer {
     public long countCallable(List<ServiceInstance> listed) {
         Set<Target> ejected = balancer.snapshot(System.nanoTime()).ejections().keySet();
         long connectable = listed.stream()
-                .filter(it -> !ejected.contains(ServiceInstances.targetOf(it)))
+                .filter(it -> !ejected.contains(CalledService.targetOf(it)))
                 .count();
         return Math.max(connectable, usesFallback ? 1 : 0);
     }

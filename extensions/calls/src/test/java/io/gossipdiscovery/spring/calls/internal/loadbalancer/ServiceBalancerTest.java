@@ -6,7 +6,7 @@ import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties.LoadBalancer;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.LoadBalancer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;

@@ -9,9 +9,10 @@ import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.history.HistoryEntry;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.spring.actuator.GossipEndpoint;
 import io.gossipdiscovery.spring.calls.Applications;
 import io.gossipdiscovery.spring.discovery.InstanceFilter;
-import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -222,10 +223,11 @@ class WhoGetsCallsTest {
     }
 
     private List<String> shownAsCalled() {
-        return caller.getBean(GossipEndpoint.class).report(null, null, null).services().get(service).stream()
-                .filter(it -> it.callable())
-                .map(it -> it.id())
-                .toList();
+        return ((ClusterDescriptor) caller.getBean(GossipEndpoint.class).report(null, null, null))
+                .services().get(service).stream()
+                        .filter(it -> it.callable())
+                        .map(it -> it.id())
+                        .toList();
     }
 
     private long ejections() {

@@ -1,5 +1,6 @@
-package io.gossipdiscovery.spring.internal.properties;
+package io.gossipdiscovery.spring.properties;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -24,7 +25,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     eureka.instance.initial-status is OUT_OF_SERVICE.
  * @param statusFile File that is read every second. This application gets calls only while the file
  *     contains UP. Otherwise, it is out of service.
+ * @since 0.1.0
  */
+@UnstableApi
 public record RegistrationProperties(
         @DefaultValue("true") boolean enabled,
         @Nullable String host,
@@ -36,14 +39,20 @@ public record RegistrationProperties(
         @Nullable String statusFile) {
 
     /** Whether an application gets calls as soon as it is ready. */
+    @UnstableApi
     public enum InitialStatus {
+        /** It gets calls as soon as it is ready. */
         UP,
+        /** It gets no calls until an operator sets its status to UP. */
         OUT_OF_SERVICE
     }
 
     /** Scheme that callers use. */
+    @UnstableApi
     public enum Scheme {
+        /** Plain HTTP. */
         HTTP,
+        /** HTTP over TLS. */
         HTTPS
     }
 }

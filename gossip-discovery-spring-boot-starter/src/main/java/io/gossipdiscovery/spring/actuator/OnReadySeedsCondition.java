@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring.autoconfigure;
+package io.gossipdiscovery.spring.actuator;
 
 import java.util.List;
 import org.springframework.boot.context.properties.bind.Bindable;

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring.internal.discovery;
+package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.loadbalancer.ResponseData;

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring.internal.discovery;
+package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import java.time.Duration;
 import java.util.Collection;

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
-import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.answers.PrometheusTargets;
 import io.gossipdiscovery.internal.report.answers.SettingsComparison;
@@ -9,7 +8,8 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EventDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
-import io.gossipdiscovery.spring.internal.discovery.Balancers;
+import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
+import io.gossipdiscovery.spring.internal.loadbalancer.Balancers;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.serviceregistry.GossipServiceRegistry;
 import java.time.Instant;
@@ -19,93 +19,65 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
-import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
-import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
-import org.springframework.boot.actuate.endpoint.annotation.Selector;
 
-/**
- * The {@code gossip} actuator endpoint: the cluster as this node sees it. An operation that returns
- * null responds with HTTP 404.
- */
-@Endpoint(id = "gossip")
-@RegisterReflectionForBinding({ExplanationDescriptor.class, ServiceDescriptor.class})
-public final class GossipEndpoint {
+/** Answers the requests to the {@code gossip} endpoint. The answers are null while the node is stopped. */
+public final class ClusterReporter {
 
     private final NodeLifecycle node;
     private final @Nullable GossipServiceRegistry registry;
     private final Function<Node, RoutingDecisions> decisions;
 
     /**
-     * Creates the actuator endpoint that reports on the given node.
+     * Creates a reporter for the given node.
      *
      * @param registry supplies the instance statuses that an operator set manually; may be null
      * @param balancers empty unless the load balancer of the module for calls is on
      */
-    public GossipEndpoint(
+    public ClusterReporter(
             NodeLifecycle node,
             @Nullable GossipServiceRegistry registry,
-            Router router,
+            ApplicationRouting routing,
             Optional<Balancers> balancers) {
         this.node = node;
         this.registry = registry;
         decisions = running -> new RoutingDecisions(
-                running.catalog(), router, balancers, running.callers().missingServices());
+                running.catalog(),
+                routing.router(),
+                balancers,
+                running.callers().missingServices());
     }
 
     /** Returns the HTML page that shows the services, members and recent events of the cluster. */
-    @ReadOperation(produces = "text/html;charset=UTF-8")
-    public String page() {
+    public static String page() {
         return ClusterPage.html();
     }
 
-    /**
-     * Returns the cluster as this node sees it, or null while the node is stopped.
-     *
-     * @param version the field {@code version} of the caller's previous response. If nothing has
-     *     changed since, the response omits members, services, events and counters
-     * @param settings whether to compare the settings of all members
-     * @param calls whether to diagnose the cluster. With the module for calls, the node also asks the members about
-     *     their calls. Such results are shared by all requests for a few seconds, and none waits longer than 3 s
-     */
-    @ReadOperation
-    public @Nullable ClusterDescriptor report(
-            @Nullable String version, @Nullable Boolean settings, @Nullable Boolean calls) {
+    /** Describes the cluster. The parameters are those of the endpoint's operation. */
+    public @Nullable ClusterDescriptor report(@Nullable String version, boolean settings, boolean calls) {
         return node.runningNode()
-                .map(running -> report(running, version, Boolean.TRUE.equals(settings), Boolean.TRUE.equals(calls)))
+                .map(running -> report(running, version, settings, calls))
                 .orElse(null);
     }
 
-    /** Serves {@code targets}, which lists the instances for Prometheus. */
-    @ReadOperation
-    public @Nullable List<Map<String, Object>> list(@Selector String kind) {
+    public @Nullable List<Map<String, Object>> prometheusTargets() {
         return node.runningNode()
-                .filter(any -> kind.equals("targets"))
                 .map(it -> PrometheusTargets.of(it.diagnostics().monitoredInstances(Instant.now())))
                 .orElse(null);
     }
 
-    /**
-     * Serves {@code services/NAME} and {@code members/NAME}. A member is named by its address, or
-     * by the name or id of one of its instances.
-     *
-     * @return a {@link ServiceDescriptor} or an {@link ExplanationDescriptor}, respectively. Null
-     *     if the name is unknown
-     */
-    @ReadOperation
-    public @Nullable Object explain(@Selector String kind, @Selector String name) {
-        Node running = node.runningNode().orElse(null);
-        if (running == null) {
-            return null;
-        }
-        return switch (kind) {
-            case "services" -> explainService(describer(running), name).orElse(null);
-            case "members" ->
-                explainMember(running, name)
-                        .or(() -> explainTerminated(running, name))
-                        .orElse(null);
-            default -> null;
-        };
+    /** Describes a service, or returns null if it is unknown. */
+    public @Nullable ServiceDescriptor service(String name) {
+        return node.runningNode()
+                .map(this::describer)
+                .flatMap(it -> new ServiceDescriber(it, it.services()).service(name))
+                .orElse(null);
+    }
+
+    /** Explains the state of a member, or returns null if it is unknown. */
+    public @Nullable ExplanationDescriptor member(String name) {
+        return node.runningNode()
+                .flatMap(it -> explainMember(it, name).or(() -> explainTerminated(it, name)))
+                .orElse(null);
     }
 
     private ClusterDescriptor report(
@@ -175,10 +147,6 @@ public final class GossipEndpoint {
                 .reduce((earlier, later) -> later)
                 .map(it -> ExplanationDescriptor.of(
                         it, running.history().explain(it.node().address())));
-    }
-
-    private static Optional<ServiceDescriptor> explainService(ClusterDescriber cluster, String name) {
-        return new ServiceDescriber(cluster, cluster.services()).service(name);
     }
 
     private ClusterDescriber describer(Node running) {

@@ -1,15 +1,14 @@
-package io.gossipdiscovery.spring.autoconfigure;
+package io.gossipdiscovery.spring.actuator;
 
-import io.gossipdiscovery.spring.internal.actuator.GossipEndpoint;
-import io.gossipdiscovery.spring.internal.actuator.GossipHealthIndicator;
-import io.gossipdiscovery.spring.internal.actuator.GossipInfoContributor;
-import io.gossipdiscovery.spring.internal.actuator.JoinReadinessIndicator;
+import io.gossipdiscovery.spring.autoconfigure.ConditionalOnGossipDiscoveryEnabled;
+import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
+import io.gossipdiscovery.spring.internal.actuator.ClusterReporter;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
-import io.gossipdiscovery.spring.internal.discovery.Balancers;
+import io.gossipdiscovery.spring.internal.loadbalancer.Balancers;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
-import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.serviceregistry.GossipServiceRegistry;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
@@ -54,8 +53,8 @@ public final class GossipActuatorAutoConfiguration {
             ObjectProvider<GossipServiceRegistry> registry,
             ApplicationRouting routing,
             ObjectProvider<Balancers> balancers) {
-        return new GossipEndpoint(
-                node, registry.getIfAvailable(), routing.router(), Optional.ofNullable(balancers.getIfAvailable()));
+        return new GossipEndpoint(new ClusterReporter(
+                node, registry.getIfAvailable(), routing, Optional.ofNullable(balancers.getIfAvailable())));
     }
 
     @Bean("gossip.infoContributor")

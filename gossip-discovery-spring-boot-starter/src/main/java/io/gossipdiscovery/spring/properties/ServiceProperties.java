@@ -1,5 +1,6 @@
-package io.gossipdiscovery.spring.internal.properties;
+package io.gossipdiscovery.spring.properties;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -14,7 +15,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param port Port at which callers reach the service.
  * @param scheme Scheme of the service's URI. 'https', 'grpcs' and 'wss' mean TLS.
  * @param metadata Metadata of the service, visible to callers.
+ * @since 0.1.0
  */
+@UnstableApi
 public record ServiceProperties(
         @Nullable String name,
         @Nullable String id,
@@ -22,6 +25,7 @@ public record ServiceProperties(
         @DefaultValue("http") String scheme,
         @DefaultValue Map<String, String> metadata) {
 
+    /** Copies the metadata. */
     public ServiceProperties {
         metadata = Map.copyOf(metadata);
     }

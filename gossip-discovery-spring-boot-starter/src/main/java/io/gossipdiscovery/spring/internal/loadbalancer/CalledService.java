@@ -1,12 +1,14 @@
-package io.gossipdiscovery.spring.internal.discovery;
+package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
+import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -61,10 +63,8 @@ public final class CalledService implements LoadBalancerLifecycle<Object, Object
         ServiceInstance instance = chosen == null ? null : chosen.getServer();
         Node running = node.runningNode().orElse(null);
         if (instance != null && running != null) {
-            running.callers()
-                    .unansweredCalls()
-                    .started(service, ServiceInstances.targetOf(instance), System.nanoTime());
-            running.callers().missingServices().add(service, ServiceInstances.sourceOf(instance), Instant.now());
+            running.callers().unansweredCalls().started(service, targetOf(instance), System.nanoTime());
+            running.callers().missingServices().add(service, sourceOf(instance), Instant.now());
         }
     }
 
@@ -79,7 +79,7 @@ public final class CalledService implements LoadBalancerLifecycle<Object, Object
         if (instance == null && completion.status() == CompletionContext.Status.DISCARD) {
             running.callers().missingServices().add(service, Found.NOWHERE, Instant.now());
         } else if (instance != null && completion.status() == CompletionContext.Status.SUCCESS) {
-            Target target = ServiceInstances.targetOf(instance);
+            Target target = targetOf(instance);
             running.callers().unansweredCalls().answered(target);
             // An error response does not keep an unconfirmed instance listed, because it may come from a proxy.
             if (ResponseStatus.of(completion.getClientResponse()) < 300) {
@@ -105,5 +105,15 @@ public final class CalledService implements LoadBalancerLifecycle<Object, Object
     public boolean hasSucceededSince(Target target, long nanos) {
         Long last = succeededNanos.get(target);
         return last != null && last - nanos >= 0;
+    }
+
+    /** Returns the host and port of an instance. */
+    public static Target targetOf(ServiceInstance instance) {
+        return new Target(Objects.requireNonNullElse(instance.getHost(), ""), instance.getPort());
+    }
+
+    /** Returns where a load balancer has found an instance that it has chosen. */
+    public static Found sourceOf(ServiceInstance instance) {
+        return instance instanceof GossipServiceInstance ? Found.BY_GOSSIP : Found.IN_OTHER_REGISTRY;
     }
 }

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring.internal.discovery;
+package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import java.net.URI;
 import org.jspecify.annotations.Nullable;

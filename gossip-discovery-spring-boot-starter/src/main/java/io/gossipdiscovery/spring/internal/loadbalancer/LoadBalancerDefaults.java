@@ -1,6 +1,6 @@
-package io.gossipdiscovery.spring.internal.discovery;
+package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.spring.internal.properties.GossipDiscoveryProperties;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

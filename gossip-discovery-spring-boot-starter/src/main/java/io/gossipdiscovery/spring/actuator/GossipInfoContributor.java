@@ -1,15 +1,19 @@
-package io.gossipdiscovery.spring.internal.actuator;
+package io.gossipdiscovery.spring.actuator;
 
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.util.Map;
 import org.springframework.boot.actuate.info.Info;
 import org.springframework.boot.actuate.info.InfoContributor;
 
-/** Adds the node id and cluster name to the {@code info} actuator endpoint. */
+/**
+ * Adds the node id and cluster name to the {@code info} actuator endpoint.
+ *
+ * @since 0.1.0
+ */
 public final class GossipInfoContributor implements InfoContributor {
     private final GossipNode node;
 
-    public GossipInfoContributor(GossipNode node) {
+    GossipInfoContributor(GossipNode node) {
         this.node = node;
     }
 

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring.internal.discovery;
+package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import java.util.ArrayList;
 import java.util.HashMap;

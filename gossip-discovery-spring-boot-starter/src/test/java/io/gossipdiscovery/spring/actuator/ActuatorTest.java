@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring.internal.actuator;
+package io.gossipdiscovery.spring.actuator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;

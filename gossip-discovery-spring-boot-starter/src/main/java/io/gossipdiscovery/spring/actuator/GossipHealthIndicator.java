@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring.internal.actuator;
+package io.gossipdiscovery.spring.actuator;
 
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.node.Node;
@@ -20,7 +20,9 @@ import org.springframework.boot.health.contributor.Status;
 
 /**
  * Reports the node's health. A node without peers is {@code UP}, because the first node of a
- * cluster starts alone. A node that has failed or makes no progress is {@code DOWN}.
+ * cluster starts alone. A node that has failed or makes no progress is {@code DOWN}. Thread-safe.
+ *
+ * @since 0.1.0
  */
 public final class GossipHealthIndicator implements HealthIndicator {
     private final NodeLifecycle node;
@@ -32,7 +34,7 @@ public final class GossipHealthIndicator implements HealthIndicator {
      *
      * @param isolated status to report while this node has peers but none of them replies
      */
-    public GossipHealthIndicator(NodeLifecycle node, StartupJoin join, Status isolated) {
+    GossipHealthIndicator(NodeLifecycle node, StartupJoin join, Status isolated) {
         this.node = node;
         this.join = join;
         this.isolated = isolated;

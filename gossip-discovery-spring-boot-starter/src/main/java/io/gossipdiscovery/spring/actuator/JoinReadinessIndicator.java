@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring.internal.actuator;
+package io.gossipdiscovery.spring.actuator;
 
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
@@ -14,12 +14,12 @@ import org.springframework.boot.health.contributor.Health;
  * Extends Spring Boot's readiness indicator to report OUT_OF_SERVICE, with a reason, until the node
  * has joined the cluster. This applies even if the application declares itself ready earlier.
  */
-public final class JoinReadinessIndicator extends ReadinessStateHealthIndicator implements SmartInitializingSingleton {
+final class JoinReadinessIndicator extends ReadinessStateHealthIndicator implements SmartInitializingSingleton {
 
     private final StartupJoin join;
     private final ObjectProvider<HealthEndpointGroups> groups;
 
-    public JoinReadinessIndicator(
+    JoinReadinessIndicator(
             ApplicationAvailability availability, StartupJoin join, ObjectProvider<HealthEndpointGroups> groups) {
         super(availability);
         this.groups = groups;

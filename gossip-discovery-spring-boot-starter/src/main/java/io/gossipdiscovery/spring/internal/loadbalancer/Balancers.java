@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring.internal.discovery;
+package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Selection;

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring.internal.properties;
+package io.gossipdiscovery.spring.properties;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,7 @@
-package io.gossipdiscovery.spring.internal.properties;
+package io.gossipdiscovery.spring.properties;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.config.DisseminationMode;
-import io.gossipdiscovery.internal.config.SecurityMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -52,8 +52,10 @@ import org.springframework.util.StringUtils;
  * @param suspicion When an unresponsive member is declared dead.
  * @param dissemination How membership and service updates spread between nodes.
  * @param sync How nodes compare their member lists to recover missed updates.
+ * @since 0.1.0
  */
 @ConfigurationProperties(GossipDiscoveryProperties.PREFIX)
+@UnstableApi
 public record GossipDiscoveryProperties(
         @DefaultValue("true") boolean enabled,
         @DefaultValue("default") String cluster,
@@ -83,6 +85,7 @@ public record GossipDiscoveryProperties(
     /** Prefix of all properties. */
     public static final String PREFIX = "gossip.discovery";
 
+    /** Copies the collections. */
     @ConstructorBinding
     public GossipDiscoveryProperties {
         metadata = Map.copyOf(metadata);
@@ -134,6 +137,7 @@ public record GossipDiscoveryProperties(
     }
 
     /** Sets of default timeouts and intervals for different kinds of network. */
+    @UnstableApi
     public enum Preset {
         /** {@code LOCAL} if the node listens on loopback, else {@code LAN}. */
         AUTO,
@@ -151,6 +155,7 @@ public record GossipDiscoveryProperties(
      * @param port Port for UDP and TCP. 0 is a random port. Default is the first free port from
      *     7946 to 7955.
      */
+    @UnstableApi
     public record Bind(
             @DefaultValue("127.0.0.1") String address,
             @Nullable Integer port) {}
@@ -163,6 +168,7 @@ public record GossipDiscoveryProperties(
      * @param port Port at which other nodes reach this one, for example behind a port mapping.
      *     Default is the bound port.
      */
+    @UnstableApi
     public record Advertise(
             @Nullable String address, @DefaultValue("0") int port) {}
 
@@ -172,6 +178,7 @@ public record GossipDiscoveryProperties(
      * @param isolatedStatus Status of the health component 'gossip' while no other node answers:
      *     'UP', 'OUT_OF_SERVICE', 'DOWN' or a custom status.
      */
+    @UnstableApi
     public record Health(@DefaultValue("UP") String isolatedStatus) {}
 
     /**
@@ -184,10 +191,21 @@ public record GossipDiscoveryProperties(
      * @param mode Whether a key is required to listen on a non-loopback address. 'auto' requires a
      *     key, 'none' does not.
      */
+    @UnstableApi
     public record Security(
             @DefaultValue List<String> key,
             @Nullable String keyFile,
-            @DefaultValue("auto") SecurityMode mode) {
+            @DefaultValue("auto") Mode mode) {
+        /** Whether a node needs an encryption key to listen on an address other than loopback. */
+        @UnstableApi
+        public enum Mode {
+            /** Without a key, the node starts only on loopback addresses. */
+            AUTO,
+            /** No encryption, on any address. Anyone who can reach the port can alter the catalog. */
+            NONE
+        }
+
+        /** Copies the list of keys. */
         public Security {
             key = List.copyOf(key);
         }
@@ -215,6 +233,7 @@ public record GossipDiscoveryProperties(
      * @param grace Maximum time to wait until other nodes have confirmed the last events, and to
      *     tell them that this node is leaving.
      */
+    @UnstableApi
     public record Shutdown(
             @DefaultValue("2s") Duration drain,
             @DefaultValue("3s") Duration grace) {}
@@ -235,6 +254,7 @@ public record GossipDiscoveryProperties(
      *     as 'http://{service}' for a Kubernetes Service of the same name. It may have a port, but
      *     no path. By default, such calls fail.
      */
+    @UnstableApi
     public record LoadBalancer(
             @DefaultValue("false") boolean enabled,
             @DefaultValue("5m") Duration ejectionTime,
@@ -242,6 +262,7 @@ public record GossipDiscoveryProperties(
             @Nullable String fallback) {}
 
     /** How the load balancer chooses among the instances that may get a call. */
+    @UnstableApi
     public enum Choice {
         /**
          * Round robin, except that calls move from a failing or overloaded instance to a better
@@ -264,6 +285,7 @@ public record GossipDiscoveryProperties(
      *     reveals a crashed process at once. 0 disables them. Default is 3. This property may
      *     change in any release.
      */
+    @UnstableApi
     public record Probe(
             @Nullable Duration interval,
             @Nullable Duration timeout,
@@ -286,6 +308,7 @@ public record GossipDiscoveryProperties(
      *     last resort until it has run for a minute. 0 turns this off. Default is 3.
      *     This property may change in any release.
      */
+    @UnstableApi
     public record Suspicion(
             @Nullable Duration minimum,
             @Nullable Integer confirmations,
@@ -305,6 +328,7 @@ public record GossipDiscoveryProperties(
      *     updates are delayed but probes are still sent. Default is 256,000. This property may
      *     change in any release.
      */
+    @UnstableApi
     public record Dissemination(
             @Nullable Integer fanOut,
             @Nullable Duration interval,
@@ -318,5 +342,6 @@ public record GossipDiscoveryProperties(
      * @param interval Minimum time between two member list comparisons started by the same node.
      *     Default is 500 ms (local) or 1 s (lan). This property may change in any release.
      */
+    @UnstableApi
     public record Sync(@Nullable Duration interval) {}
 }

@@ -1,5 +1,6 @@
-package io.gossipdiscovery.spring.internal.properties;
+package io.gossipdiscovery.spring.properties;
 
+import io.gossipdiscovery.annotation.UnstableApi;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param readySeeds Seeds that name only the nodes which the platform lists as ready, such as a
  *     second headless Service. If there are such nodes, this application is not ready before it has
  *     joined one of them. With a fallback, those whose gossip port is closed do not count.
+ * @since 0.1.0
  */
+@UnstableApi
 public record JoinProperties(
         @DefaultValue("false") boolean required,
         @Nullable Duration timeout,
