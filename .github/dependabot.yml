@@ -12,6 +12,8 @@ updates:
       # Each module is built for one major version of Spring.
       - dependency-name: 'org.springframework*'
         update-types: ['version-update:semver-major']
+      # Later versions need JDK 21.
+      - dependency-name: com.google.javascript:closure-compiler
 
   - package-ecosystem: npm
     directory: /site

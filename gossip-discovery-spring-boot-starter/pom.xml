@@ -191,6 +191,16 @@
 
     <build>
         <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>bundle-page</id>
+                        <phase>generate-resources</phase>
+                    </execution>
+                </executions>
+            </plugin>
             <!-- These tests mostly wait for applications to start and stop, so several JVMs share them. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>

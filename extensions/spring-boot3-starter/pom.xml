@@ -21,6 +21,7 @@
         <!-- Without "processing": it warns of every annotation that our two processors do not claim. -->
         <lint>all,-processing</lint>
         <boot3.original>${project.basedir}/../../gossip-discovery-spring-boot-starter</boot3.original>
+        <js.directory>${boot3.original}/src/main/js</js.directory>
         <!-- Spring Framework 6 has no API versions. -->
         <boot3.excluded>**/ApiVersionTest.java</boot3.excluded>
     </properties>
@@ -208,6 +209,12 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-antrun-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>bundle-page</id>
+                        <phase>generate-resources</phase>
+                    </execution>
+                </executions>
             </plugin>
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>

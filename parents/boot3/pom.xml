@@ -21,8 +21,6 @@
         <!-- The files below src that a module for Spring Boot 3 copies from its original. -->
         <boot3.included>**</boot3.included>
         <boot3.excluded/>
-
-        <antrun-plugin.version>3.1.0</antrun-plugin.version>
     </properties>
 
     <build>
@@ -33,7 +31,6 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-antrun-plugin</artifactId>
-                    <version>${antrun-plugin.version}</version>
                     <executions>
                         <execution>
                             <id>copy-sources</id>

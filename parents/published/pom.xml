@@ -36,6 +36,12 @@
         <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
         <shade-plugin.version>3.6.2</shade-plugin.version>
         <source-plugin.version>3.4.0</source-plugin.version>
+
+        <!-- The directory that holds the scripts of the cluster page. Only the starters have one. -->
+        <js.directory>${project.basedir}/src/main/js</js.directory>
+        <antrun-plugin.version>3.1.0</antrun-plugin.version>
+        <!-- The last that runs on JDK 17. -->
+        <closure-compiler.version>v20240317</closure-compiler.version>
     </properties>
 
     <build>
@@ -47,10 +53,66 @@
             <resource>
                 <directory>${project.build.directory}/license</directory>
             </resource>
+            <!-- The bundled scripts of the cluster page, see maven-antrun-plugin below. -->
+            <resource>
+                <directory>${project.build.directory}/generated-resources/js</directory>
+            </resource>
         </resources>
 
         <pluginManagement>
             <plugins>
+                <!-- Bundles the modules of the cluster page with Closure Compiler, unless the bundle is up to date.
+                     Both starters bind this execution to a phase. -->
+                <plugin>
+                    <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-antrun-plugin</artifactId>
+                    <version>${antrun-plugin.version}</version>
+                    <dependencies>
+                        <dependency>
+                            <groupId>com.google.javascript</groupId>
+                            <artifactId>closure-compiler</artifactId>
+                            <version>${closure-compiler.version}</version>
+                        </dependency>
+                    </dependencies>
+                    <executions>
+                        <execution>
+                            <id>bundle-page</id>
+                            <goals>
+                                <goal>run</goal>
+                            </goals>
+                            <configuration>
+                                <target xmlns:unless="ant:unless">
+                                    <property name="page.scripts" location="${js.directory}/page"/>
+                                    <property name="page.bundle" location="${project.build.directory}/generated-resources/js/io/gossipdiscovery/spring/internal/actuator/page/bundle.js"/>
+                                    <uptodate property="page.unchanged" targetfile="${page.bundle}">
+                                        <srcresources>
+                                            <fileset dir="${page.scripts}"/>
+                                            <dirset dir="${page.scripts}"/>
+                                            <fileset dir="${maven.multiModuleProjectDirectory}" includes="parents/*/pom.xml"/>
+                                        </srcresources>
+                                    </uptodate>
+                                    <!-- Relative names keep the location of the checkout out of the bundle. -->
+                                    <pathconvert property="page.files" pathsep=" " dirsep="/">
+                                        <fileset dir="${page.scripts}" includes="**/*.js"/>
+                                        <map from="${page.scripts}${file.separator}" to=""/>
+                                    </pathconvert>
+                                    <java classname="com.google.javascript.jscomp.CommandLineRunner" classpathref="maven.plugin.classpath"
+                                          dir="${page.scripts}" fork="true" failonerror="true" unless:set="page.unchanged">
+                                        <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Duser.language=en"/>
+                                        <arg line="--entry_point=main.js --dependency_mode=PRUNE --chunk_output_type=ES_MODULES --charset=UTF-8"/>
+                                        <arg line="--language_in=ECMASCRIPT_NEXT --language_out=NO_TRANSPILE --rewrite_polyfills=false"/>
+                                        <!-- Keeps the bundle readable in a browser's debugger. -->
+                                        <arg line="--renaming=false --formatting=PRETTY_PRINT"/>
+                                        <!-- The types in the comments are TypeScript's, so Closure Compiler would warn about them. -->
+                                        <arg value="--warning_level=QUIET"/>
+                                        <arg value="--js_output_file=${page.bundle}"/>
+                                        <arg line="${page.files}"/>
+                                    </java>
+                                </target>
+                            </configuration>
+                        </execution>
+                    </executions>
+                </plugin>
                 <!-- Fails if a package, type or member of the API has no comment. Javadoc's own check for this
                      would also demand a tag for each parameter and result. -->
                 <plugin>
@@ -260,6 +322,24 @@
                                             </includes>
                                         </resource>
                                     </resources>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <!-- Puts the modules of the cluster page into the jar of sources. -->
+                    <plugin>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>build-helper-maven-plugin</artifactId>
+                        <version>${build-helper-plugin.version}</version>
+                        <executions>
+                            <execution>
+                                <id>js-sources</id>
+                                <phase>prepare-package</phase>
+                                <goals>
+                                    <goal>add-source</goal>
+                                </goals>
+                                <configuration>
+                                    <sources>${js.directory}</sources>
                                 </configuration>
                             </execution>
                         </executions>

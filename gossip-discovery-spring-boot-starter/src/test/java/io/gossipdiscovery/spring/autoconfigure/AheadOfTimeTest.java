@@ -85,7 +85,7 @@ class AheadOfTimeTest {
     @Test
     void hintsForNativeImagesCoverTheFilesOfTheClusterPage() {
         String directory = "io/gossipdiscovery/spring/internal/actuator/page/";
-        for (String file : new String[] {"page.html", "lib/draw.js"}) {
+        for (String file : new String[] {"page.html", "bundle.js", "lib/preact.js"}) {
             assertThat(RuntimeHintsPredicates.resource().forResource(directory + file))
                     .as(file)
                     .accepts(hints);

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -14,43 +15,41 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * HTML page served at {@code /actuator/gossip}. Scripts and styles are inlined, so the endpoint
  * needs no other URLs.
  *
- * <p>Each {@code [[name]]} in {@code page.html} is replaced by the file with this name, and {@code
- * [[main.js]]} by that module with all that it imports. The Content-Security-Policy of the page
- * allows only these scripts and styles, by their hashes.
+ * <p>Each {@code [[name]]} in {@code page.html} is replaced by the file with this name. The build
+ * makes one of these files, {@code bundle.js}, from the modules in {@code src/main/js}. The
+ * Content-Security-Policy of the page allows only these scripts and styles, by their hashes.
  */
 final class ClusterPage {
     private static final Pattern FILE = Pattern.compile("\\[\\[([\\w/-]+\\.\\w+)]]");
     private static final String HASHES = "[[hashes]]";
-    private static final String MAIN_MODULE = "main.js";
+    private static final Supplier<String> HTML = SingletonSupplier.of(() -> html(ClusterPage::read));
 
     private ClusterPage() {}
 
-    /** Returns the page as HTML. Reads its files each time. */
+    /** Returns the page as HTML. It is put together when it is first requested. */
     static String html() {
-        return html(ClusterPage::read);
+        return HTML.get();
     }
 
     static String html(UnaryOperator<String> files) {
         // A browser converts line endings to LF before it checks the hashes.
         String html = FILE.matcher(files.apply("page.html"))
-                .replaceAll(it -> Matcher.quoteReplacement(content(it.group(1), files)))
+                .replaceAll(it -> Matcher.quoteReplacement(files.apply(it.group(1))))
                 .replace("\r\n", "\n");
         return html.replace(HASHES, "script-src " + hashes("script", html) + "; style-src " + hashes("style", html));
-    }
-
-    private static String content(String file, UnaryOperator<String> files) {
-        return file.equals(MAIN_MODULE) ? JavaScriptBundler.link(file, files) : files.apply(file);
     }
 
     static String read(String file) {
         try (InputStream in = ClusterPage.class.getResourceAsStream("page/" + file)) {
             if (in == null) {
-                throw new IllegalStateException("The jar lacks page/" + file);
+                throw new IllegalStateException("The cluster page lacks its file " + file
+                        + ". If an IDE has built the starter, run 'mvn compile' once to bundle the page's scripts.");
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

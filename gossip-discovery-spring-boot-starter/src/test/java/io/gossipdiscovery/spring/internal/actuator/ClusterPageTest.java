@@ -1,15 +1,13 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
-import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,21 +19,28 @@ class ClusterPageTest {
     @Test
     void isOneFile() {
         assertThat(html)
-                .contains(ClusterPage.read("page.css"), "async function refresh()")
+                .contains(ClusterPage.read("page.css"), ClusterPage.read("bundle.js"))
                 .doesNotContain("<script src", "<link rel=\"stylesheet\"")
-                .doesNotContainPattern("@import(?! \\{)") // of CSS; JSDoc has "@import {"
+                .doesNotContain("@import")
                 .doesNotContainPattern("\\[\\[[\\w/.-]+]]");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"bundle.js", "lib/preact.js", "lib/htm.js"})
+    void noScriptChangesWhereItsElementEnds(String file) {
+        assertThat(ClusterPage.read(file)).doesNotContainIgnoringCase("</script", "<!--");
+    }
+
     @Test
-    void containsEveryModule() throws Exception {
-        Path folder = Path.of(ClusterPage.class.getResource("page").toURI());
-        try (Stream<Path> files = Files.walk(folder)) {
-            assertThat(files.map(file -> folder.toUri().relativize(file.toUri()).toString()))
-                    .filteredOn(name -> name.endsWith(".js") && !name.matches("lib/(preact|htm).js"))
-                    .isNotEmpty()
-                    .allSatisfy(name -> assertThat(html).contains("modules['" + name + "'] = "));
-        }
+    void isBuiltOnlyOnce() {
+        assertThat(ClusterPage.html()).isSameAs(html);
+    }
+
+    @Test
+    void saysHowToMakeAMissingFile() {
+        assertThatIllegalStateException()
+                .isThrownBy(() -> ClusterPage.read("missing.js"))
+                .withMessageContainingAll("missing.js", "mvn compile");
     }
 
     @Test

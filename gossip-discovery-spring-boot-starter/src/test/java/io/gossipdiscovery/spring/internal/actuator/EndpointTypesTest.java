@@ -13,9 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page's scripts are checked against {@code endpoint.d.ts}, so it must match the records. */
 class EndpointTypesTest {
-    private static final Path FILE = Path.of("src/main/resources")
-            .resolve(ClusterPage.class.getPackageName().replace('.', '/'))
-            .resolve("page/endpoint.d.ts");
+    private static final Path FILE = Path.of("src/main/js/page/endpoint.d.ts");
 
     private static final String HEADER = """
             /*
