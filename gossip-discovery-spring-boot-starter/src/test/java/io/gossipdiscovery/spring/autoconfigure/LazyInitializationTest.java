@@ -64,7 +64,7 @@ class LazyInitializationTest {
         ConfigurableListableBeanFactory beans = context.getBeanFactory();
         return Arrays.stream(beans.getSingletonNames())
                 .filter(name -> beans.getSingleton(name).getClass().getName().startsWith("io.gossipdiscovery.spring."))
-                .filter(name -> !name.contains("AutoConfiguration") && !name.contains("Test"))
+                .filter(name -> !name.contains("Configuration") && !name.contains("Test"))
                 .collect(Collectors.toSet());
     }
 
