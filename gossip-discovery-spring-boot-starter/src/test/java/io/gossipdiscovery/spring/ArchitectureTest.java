@@ -2,7 +2,6 @@ package io.gossipdiscovery.spring;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
-import static com.tngtech.archunit.core.domain.properties.CanBeAnnotated.Predicates.metaAnnotatedWith;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
@@ -14,13 +13,12 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.domain.properties.CanBeAnnotated;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import io.gossipdiscovery.spring.actuator.GossipActuatorAutoConfiguration;
 import io.gossipdiscovery.spring.internal.properties.TestIsolation;
 import io.gossipdiscovery.spring.serviceregistry.GossipServiceRegistryConfiguration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -29,7 +27,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.util.ReflectionUtils;
 
 /** Keeps the rules for the packages of the starter. */
@@ -56,19 +53,20 @@ class ArchitectureTest {
             .withImportOption(new DoNotIncludeTests())
             .importPackages("io.gossipdiscovery.spring");
 
-    /** These classes belong to the top layer, also if they lie beside the package-private beans that they create. */
-    private static final DescribedPredicate<CanBeAnnotated> CONFIGURATIONS = metaAnnotatedWith(Configuration.class);
+    /** These classes belong to the top layer, but lie beside the beans whose package-private constructors they call. */
+    private static final DescribedPredicate<JavaClass> CONFIGURATIONS = JavaClass.Predicates.belongToAnyOf(
+            GossipActuatorAutoConfiguration.class, GossipServiceRegistryConfiguration.class);
 
-    /** The only classes that may use the core's internal packages, by their job. */
-    private static final Map<String, String> ADAPTERS = Map.of(
-            "configure the node", "ConfigMapping SecurityMapping BindMapping",
-            "run it", "NodeLifecycle NodeStarter SwitchedOffNode",
-            "wait for its cluster", "InitialViewWaiter StartupJoin JoinGateInputs ConfigServerLookup",
-            "read its catalog", "GossipDiscoveryClient ApplicationRouting ChangePublisher HeartbeatThrottle",
-            "connect it to load balancers", "CalledService Balancers",
-            "monitor it", "GossipHealthIndicator GossipMeters NodeMonitoredInstances",
-            "answer the endpoint", "ClusterReporter ClusterDescriber ServiceDescriber RoutingDecisions",
-            "shape the endpoint's JSON", "ClusterDescriptor SelfDescriptor ServiceDescriptor ExplanationDescriptor");
+    /** The only classes that may use the core's internal packages. */
+    private static final List<String> ADAPTERS = List.of(
+            "ConfigMapping SecurityMapping BindMapping", // configure the node
+            "NodeLifecycle NodeStarter SwitchedOffNode", // run it
+            "InitialViewWaiter StartupJoin JoinGateInputs ConfigServerLookup", // wait for its cluster
+            "GossipDiscoveryClient ApplicationRouting ChangePublisher HeartbeatThrottle", // read its catalog
+            "CalledService Balancers", // connect it to load balancers
+            "GossipHealthIndicator GossipMeters NodeMonitoredInstances", // monitor it
+            "ClusterReporter ClusterDescriber ServiceDescriber RoutingDecisions", // answer the endpoint
+            "ClusterDescriptor SelfDescriptor ServiceDescriptor ExplanationDescriptor"); // shape its JSON
 
     /** The helpers in {@code internal.common}, such as that for threads, know nothing of a node, so any class may use them. */
     @Test
@@ -81,7 +79,7 @@ class ArchitectureTest {
                                 .anyMatch(it -> it.matches("io\\.gossipdiscovery\\.internal\\.(?!common).*")))
                         .map(type -> type.getName().replaceAll(".*\\.|\\$.*", ""))
                         .distinct())
-                .containsExactlyInAnyOrderElementsOf(ADAPTERS.values().stream()
+                .containsExactlyInAnyOrderElementsOf(ADAPTERS.stream()
                         .flatMap(it -> Stream.of(it.split(" ")))
                         .toList());
     }

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.actuator;
 
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ClusterPage;
 import io.gossipdiscovery.spring.internal.actuator.ClusterReporter;
 import io.gossipdiscovery.spring.internal.actuator.ExplanationDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor;
@@ -32,7 +33,7 @@ public final class GossipEndpoint {
     /** Returns the HTML page that shows the services, members and recent events of the cluster. */
     @ReadOperation(produces = "text/html;charset=UTF-8")
     public String page() {
-        return ClusterReporter.page();
+        return ClusterPage.html();
     }
 
     /**

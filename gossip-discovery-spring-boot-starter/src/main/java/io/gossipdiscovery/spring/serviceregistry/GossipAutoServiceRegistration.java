@@ -293,7 +293,7 @@ public final class GossipAutoServiceRegistration
     private synchronized void register(List<GossipRegistration> created) {
         created.forEach(it -> own.requireAllowedHost(it.instance()));
         try {
-            registry.register(main, state(created, false));
+            registry.replace(main, state(created, false));
         } catch (IllegalArgumentException e) {
             throw new InvalidGossipPropertyException(
                     PREFIX + ".services",

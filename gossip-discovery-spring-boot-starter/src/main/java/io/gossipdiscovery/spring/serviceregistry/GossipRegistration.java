@@ -21,6 +21,9 @@ import org.springframework.cloud.client.serviceregistry.Registration;
  * @since 0.1.0
  */
 public final class GossipRegistration implements Registration {
+    /** The registry takes this lock while it holds its own, so it must not be one that the application can take. */
+    private final Object lock = new Object();
+
     private volatile GossipServiceInstance current;
     private volatile Runnable publisher = () -> {};
 
@@ -104,26 +107,30 @@ public final class GossipRegistration implements Registration {
         this.publisher = publisher;
     }
 
-    synchronized void setStatus(InstanceStatus status) {
-        current = new GossipServiceInstance(current.instance().withStatus(status));
+    void setStatus(InstanceStatus status) {
+        synchronized (lock) {
+            current = new GossipServiceInstance(current.instance().withStatus(status));
+        }
     }
 
     /**
      * Replaces the instance, but keeps its status and the application's changes to the metadata.
      */
-    synchronized void describe(Instance description) {
-        Instance before = current.instance();
-        Map<String, String> metadata = new TreeMap<>(description.metadata());
-        described.keySet().stream()
-                .filter(key -> !before.metadata().containsKey(key))
-                .forEach(metadata::remove);
-        before.metadata().forEach((key, value) -> {
-            if (!value.equals(described.get(key))) {
-                metadata.put(key, value);
-            }
-        });
-        current = checked(description.withStatus(before.status()).withMetadata(metadata));
-        described = description.metadata();
+    void describe(Instance description) {
+        synchronized (lock) {
+            Instance before = current.instance();
+            Map<String, String> metadata = new TreeMap<>(description.metadata());
+            described.keySet().stream()
+                    .filter(key -> !before.metadata().containsKey(key))
+                    .forEach(metadata::remove);
+            before.metadata().forEach((key, value) -> {
+                if (!value.equals(described.get(key))) {
+                    metadata.put(key, value);
+                }
+            });
+            current = checked(description.withStatus(before.status()).withMetadata(metadata));
+            described = description.metadata();
+        }
     }
 
     /** Publishes the metadata from changed properties, and keeps the application's own changes. */
@@ -144,11 +151,13 @@ public final class GossipRegistration implements Registration {
         return before;
     }
 
-    private synchronized @Nullable String swap(String key, @Nullable String value) {
-        Map<String, String> metadata = new TreeMap<>(current.instance().metadata());
-        String before = value == null ? metadata.remove(key) : metadata.put(key, value);
-        current = checked(current.instance().withMetadata(metadata));
-        return before;
+    private @Nullable String swap(String key, @Nullable String value) {
+        synchronized (lock) {
+            Map<String, String> metadata = new TreeMap<>(current.instance().metadata());
+            String before = value == null ? metadata.remove(key) : metadata.put(key, value);
+            current = checked(current.instance().withMetadata(metadata));
+            return before;
+        }
     }
 
     private void publishOrElse(Runnable undo) {

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.serviceregistry;
 
+import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -50,7 +51,8 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
     /** The state of each application context that registers automatically, by its main registration. */
     private final Map<GossipRegistration, Application> applications = new HashMap<>();
 
-    private Shutdown shutdown = Shutdown.NOT_BEGUN;
+    /** Whether the context that owns the node is shutting down. */
+    private boolean isDraining;
 
     private boolean running;
 
@@ -60,13 +62,6 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
             InstanceStatus readiness,
             List<InstanceStatus> checks,
             boolean isStopping) {}
-
-    /** How far the shutdown of the context that owns the node has got. */
-    private enum Shutdown {
-        NOT_BEGUN,
-        DRAINING,
-        WITHDRAWN
-    }
 
     /** Creates a registry that publishes instances through the given node. */
     @UnstableApi
@@ -95,7 +90,7 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
      *
      * @throws IllegalArgumentException if this node's instances exceed the metadata size limit
      */
-    synchronized void register(GossipRegistration main, Application application) {
+    synchronized void replace(GossipRegistration main, Application application) {
         Application before = applications.getOrDefault(main, application);
         List<Instance.Key> removed = new ArrayList<>(registered.keySet());
         removed.removeIf(key -> !before.registrations().contains(registered.get(key)));
@@ -110,7 +105,7 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
     /** Publishes a change of a context's readiness or checks, or the start of its shutdown. Registers nothing. */
     synchronized void update(GossipRegistration main, Application application) {
         setState(main, application);
-        application.registrations().forEach(this::update);
+        application.registrations().forEach(this::publishChange);
     }
 
     private void setState(GossipRegistration main, Application application) {
@@ -123,12 +118,15 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
 
     private void add(GossipRegistration registration) {
         registered.put(registration.instance().key(), registration);
-        registration.onMetadataChange(() -> update(registration));
+        registration.onMetadataChange(() -> publishChange(registration));
     }
 
-    /** Publishes changes of a registration. Does nothing if it is not registered. */
-    private synchronized void update(GossipRegistration registration) {
-        if (registered.get(registration.instance().key()) == registration) {
+    /** Publishes a change of a registration, unless it has been deregistered or withdrawn. */
+    private synchronized void publishChange(GossipRegistration registration) {
+        Instance.Key key = registration.instance().key();
+        boolean isWithdrawn = isDraining
+                && node.running().filter(it -> keysAt(it).contains(key)).isEmpty();
+        if (registered.get(key) == registration && !isWithdrawn) {
             publish(registration);
         }
     }
@@ -136,7 +134,7 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
     /** Takes a registration out of service until an operator changes its status. */
     synchronized void takeOutOfService(GossipRegistration registration) {
         overrides.put(registration.instance().key(), InstanceStatus.OUT_OF_SERVICE);
-        update(registration);
+        publishChange(registration);
     }
 
     /** Transfers an operator's status override to the instance that replaces another one. */
@@ -149,18 +147,23 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
 
     /** Begins the shutdown. Until the next {@link #start}, callers see {@code DRAINING} in place of {@code UP}. */
     synchronized void drain() {
-        shutdown = Shutdown.DRAINING;
-        registered.values().forEach(this::publish);
-        // The application may also have registered instances with the node itself.
+        isDraining = true;
+        // The node does this in one change, and includes the instances that the application has registered there.
         node.running().ifPresent(running -> running.drain(Duration.ZERO));
     }
 
-    /** Ends the drain, and removes all instances from the node. Those registered by hand return at the next {@link #start}. */
+    /**
+     * Removes all instances from the node at the end of the drain. Those that were registered by hand return at the next
+     * {@link #start}. Does nothing if that start has already happened, as it can after a drain that Spring gave up on.
+     */
     synchronized void withdraw() {
-        shutdown = Shutdown.WITHDRAWN;
-        node.running()
-                .ifPresent(running -> running.replace(
-                        running.registered().stream().map(Instance::key).toList(), List.of()));
+        if (isDraining) {
+            node.running().ifPresent(running -> running.replace(keysAt(running), List.of()));
+        }
+    }
+
+    private static List<Instance.Key> keysAt(GossipDiscovery running) {
+        return running.registered().stream().map(Instance::key).toList();
     }
 
     /** Waits up to 2 seconds for all other nodes to learn of this application's instances. */
@@ -205,11 +208,11 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
         if (isPromotion || name.equals(CANCEL_OVERRIDE)) {
             for (GossipRegistration it : application.indexOf(known) == 0 ? application : List.of(known)) {
                 overrides.remove(it.instance().key());
-                update(it);
+                publishChange(it);
             }
         } else {
             overrides.put(key, parse(name).orElseThrow(() -> unknown(status)));
-            publish(known);
+            publishChange(known);
         }
         log.info("An operator set the status of {} to {}", key, name);
     }
@@ -251,12 +254,12 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
 
     /**
      * Publishes the instances that were registered before the node started. If the application context is restarting,
-     * first drops the instances that the application itself has marked as draining. Its automatic registrations are
-     * among them, because their addresses may have changed.
+     * first drops its automatic registrations, whose addresses may have changed, and the instances that the
+     * application has registered as draining.
      */
     @Override
     public synchronized void start() {
-        shutdown = Shutdown.NOT_BEGUN;
+        isDraining = false;
         registered
                 .values()
                 .removeIf(it -> it.instance().status() == InstanceStatus.DRAINING
@@ -282,9 +285,7 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
     }
 
     private void publish(GossipRegistration registration) {
-        if (shutdown != Shutdown.WITHDRAWN) {
-            node.running().ifPresent(running -> running.register(asPublished(registration)));
-        }
+        node.running().ifPresent(running -> running.register(asPublished(registration)));
     }
 
     private Instance asPublished(GossipRegistration registration) {
@@ -293,13 +294,10 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
 
     private InstanceStatus statusOf(GossipRegistration registration) {
         Instance instance = registration.instance();
-        Application application =
-                applicationOf(registration).orElse(new Application(List.of(), instance.status(), List.of(), false));
-        return StatusRule.decide(
-                application.readiness(),
-                application.checks(),
-                overrides.get(instance.key()),
-                application.isStopping() || shutdown != Shutdown.NOT_BEGUN);
+        InstanceStatus override = overrides.get(instance.key());
+        return applicationOf(registration)
+                .map(it -> StatusRule.decide(it.readiness(), it.checks(), override, isDraining || it.isStopping()))
+                .orElseGet(() -> StatusRule.decide(instance.status(), List.of(), override, isDraining));
     }
 
     /** Returns the application that has registered an instance automatically, or empty if it was registered by hand. */

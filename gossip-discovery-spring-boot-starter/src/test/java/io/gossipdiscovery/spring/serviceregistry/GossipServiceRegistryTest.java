@@ -69,7 +69,7 @@ class GossipServiceRegistryTest {
 
     @Test
     void anUpdateReplacesTheInstance() {
-        registry.register(registration, application(STARTING));
+        registry.replace(registration, application(STARTING));
         awaitStatus(STARTING);
 
         registry.update(registration, application(UP));
@@ -172,14 +172,27 @@ class GossipServiceRegistryTest {
                             .isEqualTo(published().get(0).name());
                 }
                 registry.withdraw();
-                first.run();
+                changes.get(0).run();
                 assertThat(published()).isEmpty();
+                first.run();
+                assertThat(published()).doesNotContain(UP);
 
                 registry.start();
                 registry.setStatus(registration, "CANCEL_OVERRIDE");
                 assertThat(published()).containsOnly(UP);
             }
         }
+    }
+
+    @Test
+    void aDrainThatEndsAfterTheNextStartRemovesNothing() {
+        registry.register(registration);
+        registry.drain();
+        registry.start();
+
+        registry.withdraw();
+
+        assertThat(published()).containsExactly(UP);
     }
 
     @Test

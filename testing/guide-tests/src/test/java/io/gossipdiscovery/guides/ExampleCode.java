@@ -29,7 +29,7 @@ final class ExampleCode {
     private static final String SPRING_IMPORTS = """
         import io.gossipdiscovery.spring.discovery.*;
         import io.gossipdiscovery.spring.events.*;
-        import io.gossipdiscovery.spring.registration.*;
+        import io.gossipdiscovery.spring.serviceregistry.*;
         import org.springframework.beans.factory.annotation.Value;
             import org.springframework.boot.*;
         import org.springframework.boot.autoconfigure.SpringBootApplication;

@@ -25,7 +25,7 @@ import org.springframework.util.function.SingletonSupplier;
  * makes one of these files, {@code bundle.js}, from the modules in {@code src/main/js}. The
  * Content-Security-Policy of the page allows only these scripts and styles, by their hashes.
  */
-final class ClusterPage {
+public final class ClusterPage {
     private static final Pattern FILE = Pattern.compile("\\[\\[([\\w/-]+\\.\\w+)]]");
     private static final String HASHES = "[[hashes]]";
     private static final Supplier<String> HTML = SingletonSupplier.of(() -> html(ClusterPage::read));
@@ -33,7 +33,7 @@ final class ClusterPage {
     private ClusterPage() {}
 
     /** Returns the page as HTML. It is put together when it is first requested. */
-    static String html() {
+    public static String html() {
         return HTML.get();
     }
 

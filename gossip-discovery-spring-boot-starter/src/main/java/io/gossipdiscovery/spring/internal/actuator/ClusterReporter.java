@@ -47,11 +47,6 @@ public final class ClusterReporter {
                 running.callers().missingServices());
     }
 
-    /** Returns the HTML page that shows the services, members and recent events of the cluster. */
-    public static String page() {
-        return ClusterPage.html();
-    }
-
     /** Describes the cluster. The parameters are those of the endpoint's operation. */
     public @Nullable ClusterDescriptor report(@Nullable String version, boolean settings, boolean calls) {
         return node.runningNode()

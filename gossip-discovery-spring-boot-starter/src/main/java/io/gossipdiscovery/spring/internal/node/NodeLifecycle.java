@@ -106,7 +106,7 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
         return config.cluster();
     }
 
-    /** Returns the properties of the node. */
+    /** Returns the configuration for the first start of the node. */
     public NodeConfig config() {
         return config;
     }
