@@ -35,7 +35,11 @@
     <dependencies>
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
-            <artifactId>network-tests</artifactId>
+            <artifactId>processes</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.slf4j</groupId>
+            <artifactId>slf4j-simple</artifactId>
         </dependency>
         <dependency>
             <groupId>com.hazelcast</groupId>

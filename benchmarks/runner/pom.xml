@@ -29,7 +29,11 @@
     <dependencies>
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
-            <artifactId>network-tests</artifactId>
+            <artifactId>processes</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.slf4j</groupId>
+            <artifactId>slf4j-simple</artifactId>
         </dependency>
         <!-- Maven must build its boot jars first. Nothing of it is on our class path. -->
         <dependency>

@@ -13,7 +13,7 @@
     <artifactId>processes</artifactId>
 
     <name>processes</name>
-    <description>Runs the child processes of tests, demonstrations and benchmarks.</description>
+    <description>Runs the child processes and network namespaces of tests, demonstrations and benchmarks, and tests nodes with real network faults.</description>
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.processes</automatic.module.name>
@@ -21,8 +21,19 @@
 
     <dependencies>
         <dependency>
-            <groupId>org.jspecify</groupId>
-            <artifactId>jspecify</artifactId>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-core</artifactId>
+        </dependency>
+        <!-- Prints the errors that nodes log. -->
+        <dependency>
+            <groupId>org.slf4j</groupId>
+            <artifactId>slf4j-simple</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.junit.jupiter</groupId>
+            <artifactId>junit-jupiter-api</artifactId>
+            <optional>true</optional>
         </dependency>
     </dependencies>
 </project>

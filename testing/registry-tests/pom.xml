@@ -31,11 +31,6 @@
         </dependency>
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
-            <artifactId>gossip-discovery-bridge</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-migration</artifactId>
             <scope>test</scope>
         </dependency>
@@ -89,12 +84,10 @@
             <artifactId>processes</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- Makes the build write gossip.jar first. Its log must not be on the class path. -->
+        <!-- This jar comes last, because it contains its libraries and an SLF4J provider, which must not replace Logback. -->
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-cli</artifactId>
-            <version>${project.version}</version>
-            <type>pom</type>
             <scope>test</scope>
         </dependency>
     </dependencies>

@@ -4,6 +4,7 @@ import static io.gossipdiscovery.network.TestCluster.FAULTY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Processes are killed, frozen and stopped. */
 @RequiresNamespaces
+@Tag("network")
 class ProcessFaultIT {
     @RegisterExtension
     final TestCluster cluster = new TestCluster();

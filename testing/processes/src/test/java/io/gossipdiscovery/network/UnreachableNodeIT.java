@@ -5,11 +5,13 @@ import static io.gossipdiscovery.network.TestCluster.FAULTY;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The network of one node is broken, completely or in part. */
 @RequiresNamespaces
+@Tag("network")
 class UnreachableNodeIT {
     private static final Duration TIME = Duration.ofSeconds(20);
 

@@ -5,6 +5,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
 import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import org.junit.jupiter.api.Tag;
@@ -15,13 +16,23 @@ import org.slf4j.LoggerFactory;
 @Tag("slow")
 class ArchitectureTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
-            .importUrl(Bridge.class.getProtectionDomain().getCodeSource().getLocation());
+            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .importPackagesOf(Bridge.class);
 
     @Test
     void theInternalPackagesFormNoCycle() {
         slices().matching("io.gossipdiscovery.bridge.internal.(*)..")
                 .should()
                 .beFreeOfCycles()
+                .check(CLASSES);
+    }
+
+    @Test
+    void theBridgeDoesNotUseTheCommandLine() {
+        noClasses()
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.gossipdiscovery.cli..", "picocli..")
                 .check(CLASSES);
     }
 

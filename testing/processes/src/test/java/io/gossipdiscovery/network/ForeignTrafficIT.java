@@ -10,11 +10,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Another program uses a port of the cluster and sends packets to the nodes. */
 @RequiresNamespaces
+@Tag("network")
 class ForeignTrafficIT {
     private static final int FOREIGN = 100;
     private static final int NEW_NODE = NODES + 1;

@@ -4,6 +4,7 @@ import static io.gossipdiscovery.network.TestCluster.NODES;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The network loses packets or separates the cluster into halves. */
 @RequiresNamespaces
+@Tag("network")
 class NetworkFaultIT {
     private static final Duration TIME = Duration.ofSeconds(20);
 

@@ -13,16 +13,21 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * A node that listens on 0.0.0.0, in networks that look like those of common platforms. Its device
  * {@code cluster} leads to a peer, and its device {@code other} comes first and leads nowhere.
  */
 @RequiresNamespaces
+@Execution(ExecutionMode.CONCURRENT)
+@Tag("network")
 class AddressChoiceIT {
-    private static final Path JAR = Path.of("../../extensions/cli/target/gossip.jar");
+    private static final Path JAR = Path.of("target/gossip.jar");
 
     private final Namespace node = Namespace.open();
     private final Namespace peer = node.openNeighbor();
