@@ -1,5 +1,5 @@
 // Takes the changes that docs/guide/upgrade.md allows out of the API comparison.
-// japicmp runs this script in the profile "release". ApiChecksTest tests it.
+// japicmp runs this script in the profile "release". ApiChecksIT tests it.
 
 import japicmp.model.JApiChangeStatus
 import japicmp.model.JApiCompatibilityChangeType

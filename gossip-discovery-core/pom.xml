@@ -18,6 +18,8 @@
     <properties>
         <automatic.module.name>io.gossipdiscovery.core</automatic.module.name>
         <maven.deploy.skip>false</maven.deploy.skip>
+        <!-- All other modules wait for this one, so several JVMs share its tests. -->
+        <forkCount>3</forkCount>
     </properties>
 
     <dependencies>
@@ -67,28 +69,7 @@
         </dependency>
     </dependencies>
 
-    <build>
-        <plugins>
-            <!-- All other modules wait for this one, so several JVMs share its tests. -->
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <forkCount>3</forkCount>
-                </configuration>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-checkstyle-plugin</artifactId>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-javadoc-plugin</artifactId>
-            </plugin>
-        </plugins>
-    </build>
-
-    <!-- Run the compiled tests with other jars of Netty: mvn -Pnetty-4.1 surefire:test -->
+    <!-- Run the compiled tests with other jars of Netty: .ci/run netty -->
     <profiles>
         <!-- As in an application with Spring Boot 3. -->
         <profile>
@@ -104,19 +85,6 @@
                     </dependency>
                 </dependencies>
             </dependencyManagement>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-surefire-plugin</artifactId>
-                        <configuration>
-                            <systemPropertyVariables>
-                                <netty.line>4.1.</netty.line>
-                            </systemPropertyVariables>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
         </profile>
         <profile>
             <id>netty-all</id>

@@ -68,7 +68,7 @@
     </build>
 
     <profiles>
-        <!-- Processes the application ahead of time: ./dev aot -->
+        <!-- Processes the application ahead of time: .ci/run aot -->
         <profile>
             <id>aot</id>
             <build>

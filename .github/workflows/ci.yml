@@ -103,7 +103,7 @@ jobs:
             **/failsafe-reports
             sample-app/target/logs
             testing/registry-tests/target/clients
-            testing/fuzzing/src/test/resources
+            **/src/test/resources/**/*Inputs
 
   # These suites use the runner's Docker engine, so they do not run in a container.
   platform:

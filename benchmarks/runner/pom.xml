@@ -61,7 +61,7 @@
     </dependencies>
 
     <profiles>
-        <!-- ./dev bench -Dbench=kill,metadata -->
+        <!-- Runs the benchmarks, see docs/reference/benchmarks.md. -->
         <profile>
             <id>bench</id>
             <!-- Maven must build its jars first, too. -->

@@ -20,6 +20,8 @@
         <maven.deploy.skip>false</maven.deploy.skip>
         <!-- Without "processing": it warns of every annotation that our processor does not claim. -->
         <lint>all,-processing</lint>
+        <!-- These tests mostly wait for applications to start and stop, so several JVMs share them. -->
+        <forkCount>${test.forks}</forkCount>
     </properties>
 
     <dependencies>
@@ -122,14 +124,6 @@
 
     <build>
         <plugins>
-            <!-- These tests mostly wait for applications to start and stop, so several JVMs share them. -->
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <forkCount>${test.forks}</forkCount>
-                </configuration>
-            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-compiler-plugin</artifactId>
@@ -142,14 +136,6 @@
                         </path>
                     </annotationProcessorPaths>
                 </configuration>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-checkstyle-plugin</artifactId>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-javadoc-plugin</artifactId>
             </plugin>
         </plugins>
     </build>

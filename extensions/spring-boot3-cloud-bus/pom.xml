@@ -85,19 +85,4 @@
             </plugin>
         </plugins>
     </build>
-
-    <profiles>
-        <!-- Other builds check the same Javadoc in the original. -->
-        <profile>
-            <id>release</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-javadoc-plugin</artifactId>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-    </profiles>
 </project>

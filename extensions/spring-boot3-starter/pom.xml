@@ -28,7 +28,7 @@
 
     <dependencyManagement>
         <dependencies>
-            <!-- Not by the property spring-cloud.version. ./dev boot overrides that, and Maven then could not read this POM. -->
+            <!-- Not by the property spring-cloud.version. The suite boot40 overrides that, and Maven then could not read this POM. -->
             <dependency>
                 <groupId>org.springframework.cloud</groupId>
                 <artifactId>spring-cloud-dependencies</artifactId>
@@ -252,19 +252,4 @@
             </plugin>
         </plugins>
     </build>
-
-    <profiles>
-        <!-- Other builds check the same Javadoc in the original. -->
-        <profile>
-            <id>release</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-javadoc-plugin</artifactId>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-    </profiles>
 </project>

@@ -21,6 +21,9 @@
         <!-- The files below src that a module for Spring Boot 3 copies from its original. -->
         <boot3.included>**</boot3.included>
         <boot3.excluded/>
+
+        <!-- The profile "boot3-tests" skips the tests of all other modules. -->
+        <skipTests>false</skipTests>
     </properties>
 
     <build>
@@ -96,24 +99,7 @@
                         </execution>
                     </executions>
                 </plugin>
-                <plugin>
-                    <groupId>org.apache.maven.plugins</groupId>
-                    <artifactId>maven-surefire-plugin</artifactId>
-                    <configuration>
-                        <skipTests>${suite.skipTests}</skipTests>
-                    </configuration>
-                </plugin>
             </plugins>
         </pluginManagement>
     </build>
-
-    <profiles>
-        <!-- Runs the tests, together with the profile "boot3": ./dev boot3 -->
-        <profile>
-            <id>boot3-tests</id>
-            <properties>
-                <suite.skipTests>false</suite.skipTests>
-            </properties>
-        </profile>
-    </profiles>
 </project>

@@ -113,91 +113,91 @@
                         </execution>
                     </executions>
                 </plugin>
-                <!-- Fails if a package, type or member of the API has no comment. Javadoc's own check for this
-                     would also demand a tag for each parameter and result. -->
-                <plugin>
-                    <groupId>org.apache.maven.plugins</groupId>
-                    <artifactId>maven-checkstyle-plugin</artifactId>
-                    <version>${checkstyle-plugin.version}</version>
-                    <dependencies>
-                        <dependency>
-                            <groupId>com.puppycrawl.tools</groupId>
-                            <artifactId>checkstyle</artifactId>
-                            <version>${checkstyle.version}</version>
-                        </dependency>
-                    </dependencies>
-                    <executions>
-                        <execution>
-                            <id>api-comments</id>
-                            <phase>prepare-package</phase>
-                            <goals>
-                                <goal>check</goal>
-                            </goals>
-                            <configuration>
-                                <skip>${maven.javadoc.skip}</skip>
-                                <excludes>**/internal/**</excludes>
-                                <includeResources>false</includeResources>
-                                <includeTestResources>false</includeTestResources>
-                                <checkstyleRules>
-                                    <module name="Checker">
-                                        <module name="TreeWalker">
-                                            <module name="MissingJavadocPackage"/>
-                                            <module name="MissingJavadocType">
-                                                <property name="scope" value="protected"/>
-                                            </module>
-                                            <module name="MissingJavadocMethod">
-                                                <property name="scope" value="protected"/>
-                                            </module>
-                                            <module name="JavadocVariable">
-                                                <property name="accessModifiers" value="public,protected"/>
-                                            </module>
-                                        </module>
-                                    </module>
-                                </checkstyleRules>
-                            </configuration>
-                        </execution>
-                    </executions>
-                </plugin>
-                <!-- Makes the Javadoc of the API, without network access. Fails on a broken link or bad HTML. -->
-                <plugin>
-                    <groupId>org.apache.maven.plugins</groupId>
-                    <artifactId>maven-javadoc-plugin</artifactId>
-                    <version>${javadoc-plugin.version}</version>
-                    <configuration>
-                        <sourceFileExcludes>
-                            <exclude>**/internal/**</exclude>
-                        </sourceFileExcludes>
-                        <!-- Lets Javadoc resolve the imports of internal types. -->
-                        <additionalDependencies>
-                            <dependency>
-                                <groupId>${project.groupId}</groupId>
-                                <artifactId>${project.artifactId}</artifactId>
-                                <version>${project.version}</version>
-                            </dependency>
-                        </additionalDependencies>
-                        <doclint>all,-missing</doclint>
-                        <failOnWarnings>${warnings.fail}</failOnWarnings>
-                        <detectJavaApiLink>false</detectJavaApiLink>
-                        <!-- We have no module-info.java. -->
-                        <legacyMode>true</legacyMode>
-                        <locale>en</locale>
-                        <bottom>Apache License 2.0</bottom>
-                        <quiet>true</quiet>
-                        <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
-                    </configuration>
-                    <executions>
-                        <execution>
-                            <id>api-javadoc</id>
-                            <goals>
-                                <goal>jar</goal>
-                            </goals>
-                        </execution>
-                    </executions>
-                </plugin>
             </plugins>
         </pluginManagement>
 
         <plugins>
+            <!-- Fails if a package, type or member of the API has no comment. Javadoc's own check for this
+                 would also demand a tag for each parameter and result. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-checkstyle-plugin</artifactId>
+                <version>${checkstyle-plugin.version}</version>
+                <dependencies>
+                    <dependency>
+                        <groupId>com.puppycrawl.tools</groupId>
+                        <artifactId>checkstyle</artifactId>
+                        <version>${checkstyle.version}</version>
+                    </dependency>
+                </dependencies>
+                <executions>
+                    <execution>
+                        <id>api-comments</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>check</goal>
+                        </goals>
+                        <configuration>
+                            <skip>${maven.javadoc.skip}</skip>
+                            <excludes>**/internal/**</excludes>
+                            <includeResources>false</includeResources>
+                            <includeTestResources>false</includeTestResources>
+                            <checkstyleRules>
+                                <module name="Checker">
+                                    <module name="TreeWalker">
+                                        <module name="MissingJavadocPackage"/>
+                                        <module name="MissingJavadocType">
+                                            <property name="scope" value="protected"/>
+                                        </module>
+                                        <module name="MissingJavadocMethod">
+                                            <property name="scope" value="protected"/>
+                                        </module>
+                                        <module name="JavadocVariable">
+                                            <property name="accessModifiers" value="public,protected"/>
+                                        </module>
+                                    </module>
+                                </module>
+                            </checkstyleRules>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <!-- Makes the Javadoc of the API, without network access. Fails on a broken link or bad HTML. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-javadoc-plugin</artifactId>
+                <version>${javadoc-plugin.version}</version>
+                <configuration>
+                    <sourceFileExcludes>
+                        <exclude>**/internal/**</exclude>
+                    </sourceFileExcludes>
+                    <!-- Lets Javadoc resolve the imports of internal types. -->
+                    <additionalDependencies>
+                        <dependency>
+                            <groupId>${project.groupId}</groupId>
+                            <artifactId>${project.artifactId}</artifactId>
+                            <version>${project.version}</version>
+                        </dependency>
+                    </additionalDependencies>
+                    <doclint>all,-missing</doclint>
+                    <failOnWarnings>${warnings.fail}</failOnWarnings>
+                    <detectJavaApiLink>false</detectJavaApiLink>
+                    <!-- We have no module-info.java. -->
+                    <legacyMode>true</legacyMode>
+                    <locale>en</locale>
+                    <bottom>Apache License 2.0</bottom>
+                    <quiet>true</quiet>
+                    <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                </configuration>
+                <executions>
+                    <execution>
+                        <id>api-javadoc</id>
+                        <goals>
+                            <goal>jar</goal>
+                        </goals>
+                    </execution>
+                </executions>
+            </plugin>
             <!-- Published modules install a POM without parent and dependencyManagement, only plain dependencies:
                  our pins (Netty, Boot, Cloud) are this build's business, and users' own BOMs decide for them. -->
             <plugin>
@@ -252,7 +252,7 @@
     </build>
 
     <profiles>
-        <!-- Checks and makes the Javadoc of the API: ./dev javadoc -->
+        <!-- Checks and makes the Javadoc of the API: mvn package -Pjavadoc -DskipTests -->
         <profile>
             <id>javadoc</id>
             <properties>

@@ -16,7 +16,7 @@ export const decisions = pages.filter((it) => it.startsWith('docs/decisions/'));
 const { GITHUB_SERVER_URL, GITHUB_REPOSITORY, GITHUB_REF_NAME } = process.env;
 export const repositoryUrl = GITHUB_REPOSITORY && `${GITHUB_SERVER_URL}/${GITHUB_REPOSITORY}`;
 
-/** The modules whose Javadoc `./dev javadoc` has written. */
+/** The modules whose Javadoc `./dev site` has written. */
 export const javadoc = [...readdirSync(root), ...readdirSync(join(root, 'extensions')).map((it) => `extensions/${it}`)]
     .map((module) => ({ name: basename(module).replace('gossip-discovery-', ''), directory: join(root, module, 'target/reports/apidocs') }))
     .filter((it) => existsSync(join(it.directory, 'index.html')));

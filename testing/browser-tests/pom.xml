@@ -17,6 +17,10 @@
 
     <properties>
         <maven.install.skip>true</maven.install.skip>
+        <!-- The tests mostly wait for the page to refresh. -->
+        <forkCount>2</forkCount>
+        <!-- If a tool is missing, the tests print why they are skipped. -->
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
     </properties>
 
     <dependencies>
@@ -80,37 +84,4 @@
             </exclusions>
         </dependency>
     </dependencies>
-
-    <build>
-        <plugins>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <skipTests>${suite.skipTests}</skipTests>
-                    <!-- The tests mostly wait for the page to refresh. -->
-                    <forkCount>2</forkCount>
-                    <!-- If a tool is missing, the tests print why they are skipped. -->
-                    <redirectTestOutputToFile>false</redirectTestOutputToFile>
-                    <!-- Only ./dev pictures runs it. -->
-                    <excludes>
-                        <exclude>**/PicturesTest.java</exclude>
-                    </excludes>
-                    <systemPropertyVariables>
-                        <sample.jar>${project.basedir}/../../sample-app/target/sample-app.jar</sample.jar>
-                    </systemPropertyVariables>
-                </configuration>
-            </plugin>
-        </plugins>
-    </build>
-
-    <profiles>
-        <!-- Runs the tests, even with -DskipTests: ./dev browser -->
-        <profile>
-            <id>browser</id>
-            <properties>
-                <suite.skipTests>false</suite.skipTests>
-            </properties>
-        </profile>
-    </profiles>
 </project>

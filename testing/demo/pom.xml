@@ -17,7 +17,6 @@
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.demo</automatic.module.name>
-        <sample.jar>${project.basedir}/../../sample-app/target/sample-app.jar</sample.jar>
     </properties>
 
     <dependencies>
@@ -61,20 +60,6 @@
         </dependency>
     </dependencies>
 
-    <build>
-        <plugins>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-failsafe-plugin</artifactId>
-                <configuration>
-                    <systemPropertyVariables>
-                        <sample.jar>${sample.jar}</sample.jar>
-                    </systemPropertyVariables>
-                </configuration>
-            </plugin>
-        </plugins>
-    </build>
-
     <profiles>
         <!-- Runs the demonstration: mvn -Ddemo -->
         <profile>
@@ -102,7 +87,7 @@
                                     <systemProperties>
                                         <systemProperty>
                                             <key>sample.jar</key>
-                                            <value>${sample.jar}</value>
+                                            <value>${project.basedir}/../../sample-app/target/sample-app.jar</value>
                                         </systemProperty>
                                     </systemProperties>
                                     <cleanupDaemonThreads>false</cleanupDaemonThreads>

@@ -16,6 +16,8 @@
 
     <properties>
         <maven.install.skip>true</maven.install.skip>
+        <!-- If a tool is missing, the tests print why they are skipped. -->
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
     </properties>
 
     <dependencies>
@@ -91,58 +93,4 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
-
-    <build>
-        <plugins>
-            <!-- Surefire runs the package "publishing", and Failsafe the package "guides". -->
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <skipTests>${suite.skipTests}</skipTests>
-                    <systemPropertyVariables>
-                        <project.root>${maven.multiModuleProjectDirectory}</project.root>
-                        <project.version>${project.version}</project.version>
-                        <spring-boot.version>${spring-boot.version}</spring-boot.version>
-                        <boot3.spring-boot.version>${boot3.spring-boot.version}</boot3.spring-boot.version>
-                        <spring-cloud.version>${spring-cloud.version}</spring-cloud.version>
-                        <boot3.spring-cloud.version>${boot3.spring-cloud.version}</boot3.spring-cloud.version>
-                        <maven.cache>${settings.localRepository}</maven.cache>
-                        <!-- The test classes share one release. -->
-                        <junit.jupiter.execution.parallel.enabled>false</junit.jupiter.execution.parallel.enabled>
-                    </systemPropertyVariables>
-                </configuration>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-failsafe-plugin</artifactId>
-                <configuration>
-                    <skipTests>${suite.skipITs}</skipTests>
-                    <!-- If a tool is missing, the tests print why they are skipped. -->
-                    <redirectTestOutputToFile>false</redirectTestOutputToFile>
-                    <systemPropertyVariables>
-                        <project.version>${project.version}</project.version>
-                        <maven.repo.local>${settings.localRepository}</maven.repo.local>
-                    </systemPropertyVariables>
-                </configuration>
-            </plugin>
-        </plugins>
-    </build>
-
-    <profiles>
-        <!-- Runs the tests, even with -DskipTests: ./dev guides -->
-        <profile>
-            <id>guides</id>
-            <properties>
-                <suite.skipITs>false</suite.skipITs>
-            </properties>
-        </profile>
-        <!-- Makes a release in a temporary folder, and builds applications with it: ./dev publishing -->
-        <profile>
-            <id>publishing</id>
-            <properties>
-                <suite.skipTests>false</suite.skipTests>
-            </properties>
-        </profile>
-    </profiles>
 </project>

@@ -168,7 +168,6 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <skipTests>${suite.skipTests}</skipTests>
                     <forkCount>2</forkCount>
                     <systemPropertyVariables>
                         <!-- No name server is asked, also not for the names that must be unknown. -->
@@ -180,16 +179,4 @@
             </plugin>
         </plugins>
     </build>
-
-    <profiles>
-        <!-- Runs the tests, even with -DskipTests: ./dev integration -->
-        <profile>
-            <id>integration</id>
-            <properties>
-                <suite.skipTests>false</suite.skipTests>
-                <!-- This suite also runs the slow tests. Their tag matters only to ./dev boot3. -->
-                <excludedGroups>release</excludedGroups>
-            </properties>
-        </profile>
-    </profiles>
 </project>

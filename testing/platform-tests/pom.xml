@@ -17,8 +17,8 @@
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.platform</automatic.module.name>
-        <!-- The README of this module explains this property. -->
-        <platform.family>ipv4</platform.family>
+        <!-- The tests print their figures, or why they are skipped. -->
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
     </properties>
 
     <dependencies>
@@ -74,26 +74,10 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
-                    <skipTests>${suite.skipITs}</skipTests>
-                    <!-- The tests print their figures, or why they are skipped. -->
-                    <redirectTestOutputToFile>false</redirectTestOutputToFile>
                     <!-- An executable jar cannot be on the class path. -->
                     <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-                    <systemPropertyVariables>
-                        <platform.family>${platform.family}</platform.family>
-                    </systemPropertyVariables>
                 </configuration>
             </plugin>
         </plugins>
     </build>
-
-    <profiles>
-        <!-- Runs the tests, even with -DskipTests: ./dev kubernetes -->
-        <profile>
-            <id>platform</id>
-            <properties>
-                <suite.skipITs>false</suite.skipITs>
-            </properties>
-        </profile>
-    </profiles>
 </project>

@@ -17,6 +17,8 @@
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.processes</automatic.module.name>
+        <!-- If a tool is missing, the tests print why they are skipped. -->
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
     </properties>
 
     <dependencies>
@@ -36,4 +38,13 @@
             <optional>true</optional>
         </dependency>
     </dependencies>
+
+    <build>
+        <resources>
+            <resource>
+                <directory>src/main/resources</directory>
+                <filtering>true</filtering>
+            </resource>
+        </resources>
+    </build>
 </project>

@@ -16,6 +16,9 @@
 
     <properties>
         <maven.install.skip>true</maven.install.skip>
+        <!-- The tests mostly wait for the caches of the other registries. -->
+        <forkCount>2</forkCount>
+        <reuseForks>false</reuseForks>
     </properties>
 
     <dependencies>
@@ -91,38 +94,4 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
-
-    <build>
-        <plugins>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <skipTests>${suite.skipTests}</skipTests>
-                    <!-- The tests mostly wait for the caches of the other registries. -->
-                    <forkCount>2</forkCount>
-                    <reuseForks>false</reuseForks>
-                    <systemPropertyVariables>
-                        <spring-boot.version>${spring-boot.version}</spring-boot.version>
-                        <spring-cloud.version>${spring-cloud.version}</spring-cloud.version>
-                        <maven.repo.local>${settings.localRepository}</maven.repo.local>
-                    </systemPropertyVariables>
-                    <!-- An application runs without the module for calls, unless its test clears this property. -->
-                    <environmentVariables>
-                        <SPRING_AUTOCONFIGURE_EXCLUDE>io.gossipdiscovery.spring.calls.GossipCallsAutoConfiguration</SPRING_AUTOCONFIGURE_EXCLUDE>
-                    </environmentVariables>
-                </configuration>
-            </plugin>
-        </plugins>
-    </build>
-
-    <profiles>
-        <!-- Runs the tests, even with -DskipTests: ./dev registry -->
-        <profile>
-            <id>registry</id>
-            <properties>
-                <suite.skipTests>false</suite.skipTests>
-            </properties>
-        </profile>
-    </profiles>
 </project>

@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/** The application of BootLinesTest. It compiles with Spring Boot 3 and 4. */
+/** The application of BootLinesIT. It compiles with Spring Boot 3 and 4. */
 @SpringBootApplication
 @RemoteApplicationEventScan
 @RestController

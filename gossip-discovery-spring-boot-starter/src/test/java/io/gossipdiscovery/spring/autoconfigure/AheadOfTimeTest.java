@@ -29,7 +29,7 @@ import org.springframework.context.support.GenericApplicationContext;
 
 /**
  * Processes an application with the starter ahead of time and checks the result. The sample shows
- * that the generated code runs: {@code ./dev aot}.
+ * that the generated code runs: {@code .ci/run aot}.
  */
 @Tag("slow")
 class AheadOfTimeTest {

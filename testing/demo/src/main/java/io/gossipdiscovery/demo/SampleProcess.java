@@ -24,7 +24,9 @@ import tools.jackson.databind.json.JsonMapper;
  * The sample's jar in a JVM of its own, with {@link Faults} added. It listens on 127.0.0.1 only.
  */
 final class SampleProcess {
-    private static final Path JAR = Path.of(System.getProperty("sample.jar")).normalize();
+    private static final Path JAR = Path.of(System.getProperty("sample.jar", "../../sample-app/target/sample-app.jar"))
+            .toAbsolutePath()
+            .normalize();
     static final Path LOGS = JAR.resolveSibling("logs");
 
     /** The jar of the module for calls. */

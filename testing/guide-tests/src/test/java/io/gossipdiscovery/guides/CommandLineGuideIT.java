@@ -4,6 +4,7 @@ import static io.gossipdiscovery.guides.Dependency.STARTER;
 import static io.gossipdiscovery.guides.Network.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.processes.Build;
 import io.gossipdiscovery.processes.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("release")
+@Tag("guides")
 class CommandLineGuideIT extends GuideWalkthrough {
     /**
      * Creates a Maven repository in which this build is the latest release. All other groups are
@@ -38,14 +40,14 @@ class CommandLineGuideIT extends GuideWalkthrough {
         String changelog = Files.readString(Path.of("../../CHANGELOG.md"));
         String release = changelog.replaceFirst("(?s).*?\n## (\\d\\S+).*", "$1");
         String script = "cd; mkdir .mvn\n"
-                + REPOSITORY.formatted(System.getProperty("maven.repo.local"), release, Network.GOSSIP_JAR)
+                + REPOSITORY.formatted(Build.property("settings.localRepository"), release, Network.GOSSIP_JAR)
                 + page.block("dependency:copy").text();
 
         ChildProcess.Result result = ChildProcess.run(
                 "", List.of("env", "HOME=" + network.directory(), "bash", "-e", "-O", "expand_aliases", "-c", script));
 
         assertThat(result.exitCode()).as(result.output()).isZero();
-        assertThat(result.output()).contains(System.getProperty("project.version"));
+        assertThat(result.output()).contains(Build.property("project.version"));
     }
 
     @Test

@@ -8,15 +8,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.network.GuidePage.Block;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("registry")
 class FromConsulGuideIT extends GuideWalkthrough {
 
     FromConsulGuideIT() {
         super("migrate.md", "consul");
     }
 
-    /** {@code FromConsulTest} takes the same steps, and the way back, under load. */
+    /** {@code FromConsulIT} takes the same steps, and the way back, under load. */
     @Test
     void theChecksShowTheProgressFromConsul() {
         Machine machine = on("10.0.0.8");

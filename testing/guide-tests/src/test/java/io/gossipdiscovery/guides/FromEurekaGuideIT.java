@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("release")
+@Tag("registry")
 class FromEurekaGuideIT extends GuideWalkthrough {
     private static final Set<Dependency> OLD = Set.of(EUREKA_CLIENT);
     private static final Set<Dependency> BOTH = Set.of(EUREKA_CLIENT, STARTER, MIGRATION);

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("release")
+@Tag("guides")
 class OperateGuideIT extends GuideWalkthrough {
 
     OperateGuideIT() {

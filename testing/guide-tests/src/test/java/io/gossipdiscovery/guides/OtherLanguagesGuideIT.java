@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("release")
+@Tag("registry")
 class OtherLanguagesGuideIT extends GuideWalkthrough {
     private static final String GREETING = "Hello from Python";
 

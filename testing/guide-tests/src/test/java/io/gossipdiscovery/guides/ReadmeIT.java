@@ -4,8 +4,10 @@ import static io.gossipdiscovery.guides.Dependency.STARTER;
 
 import java.io.IOException;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("guides")
 class ReadmeIT extends GuideWalkthrough {
 
     ReadmeIT() {

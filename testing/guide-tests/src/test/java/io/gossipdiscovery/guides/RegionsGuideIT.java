@@ -20,6 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Tag("release")
 @Isolated("Its eight applications need the whole machine.")
+@Tag("guides")
 class RegionsGuideIT extends GuideWalkthrough {
     private static final Duration ROUND_TRIP = Duration.ofMillis(80);
 

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("release")
+@Tag("guides")
 class ReleaseGuideIT extends GuideWalkthrough {
 
     /** Answers callers with an error until the warm-up has called it. */

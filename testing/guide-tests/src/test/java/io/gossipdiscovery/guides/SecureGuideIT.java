@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("release")
+@Tag("guides")
 class SecureGuideIT extends GuideWalkthrough {
 
     SecureGuideIT() {

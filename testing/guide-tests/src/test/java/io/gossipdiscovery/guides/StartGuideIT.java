@@ -5,8 +5,10 @@ import static io.gossipdiscovery.guides.Dependency.STARTER;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("guides")
 class StartGuideIT extends GuideWalkthrough {
 
     StartGuideIT() {

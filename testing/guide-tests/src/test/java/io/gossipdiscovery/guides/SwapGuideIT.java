@@ -4,8 +4,10 @@ import static io.gossipdiscovery.guides.Dependency.STARTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("guides")
 class SwapGuideIT extends GuideWalkthrough {
 
     SwapGuideIT() {

@@ -2,6 +2,7 @@ package io.gossipdiscovery.publishing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.processes.Build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,9 +40,7 @@ final class ReadmeExample {
 
         String starter = blocks("xml").get(0).replaceFirst("<version>.*<", "<version>" + Release.VERSION + "<");
         release.writePom(
-                project,
-                System.getProperty("spring-boot.version"),
-                "<dependencies>" + starter + WEB + "</dependencies>");
+                project, Build.property("spring-boot.version"), "<dependencies>" + starter + WEB + "</dependencies>");
         Workspace.write(
                 project.resolve("src/main/resources/application.yaml"),
                 blocks("yaml").get(0));

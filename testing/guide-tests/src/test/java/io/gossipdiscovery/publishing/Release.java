@@ -1,5 +1,6 @@
 package io.gossipdiscovery.publishing;
 
+import io.gossipdiscovery.processes.Build;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** A release, made as RELEASING.md says, in a copy of the repository. */
 final class Release implements AutoCloseable {
-    static final String VERSION = System.getProperty("project.version").replace("-SNAPSHOT", "");
+    static final String VERSION = Build.property("project.version").replace("-SNAPSHOT", "");
 
     private static final String POM = """
             <project>
@@ -56,8 +57,14 @@ final class Release implements AutoCloseable {
         workspace = new Workspace();
         repository = workspace.folder.resolve("bundle");
         workspace.useCurrentMaven();
-        workspace.dev("version", List.of(), "-DnewVersion=" + VERSION).assertSuccess();
-        workspace.dev("release", Workspace.OWNER_OPTIONS).assertSuccess();
+        workspace
+                .currentMaven(List.of(), "versions:set", "-DnewVersion=" + VERSION)
+                .assertSuccess();
+        workspace
+                .currentMaven(
+                        Workspace.OWNER_OPTIONS,
+                        "-U --threads=1 -Prelease,central -DskipUpload clean deploy".split(" "))
+                .assertSuccess();
         Path bundle = workspace.sources.resolve("target/central-bundle.zip");
         try (FileSystem zip = FileSystems.newFileSystem(bundle)) {
             Workspace.copy(zip.getPath("io"), Files.createDirectory(repository).resolve("io"));
@@ -76,7 +83,7 @@ final class Release implements AutoCloseable {
         workspace.close();
     }
 
-    /** Gives the same release to all test classes. */
+    /** Gives the same release to all test classes, which therefore run in one thread. */
     static final class Shared implements ParameterResolver {
         @Override
         public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {

@@ -2,6 +2,7 @@ package io.gossipdiscovery.publishing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.processes.Build;
 import io.gossipdiscovery.processes.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  * Builds in it leave nothing of ours in the local Maven repository of the user.
  */
 final class Workspace implements AutoCloseable {
-    static final Path ROOT = Path.of(System.getProperty("project.root"));
+    static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
     /** These names are reserved for examples (RFC 2606). */
     static final String URL = "https://git.example.invalid/owner/gossip-discovery";
@@ -62,7 +63,7 @@ final class Workspace implements AutoCloseable {
         copy(ROOT, sources);
 
         // Links to the libraries that the user has downloaded, but not to our own artifacts.
-        Path cache = Path.of(System.getProperty("maven.cache"));
+        Path cache = Path.of(Build.property("settings.localRepository"));
         linkAllBut("io", cache, folder.resolve("cache"));
         linkAllBut("gossipdiscovery", cache.resolve("io"), folder.resolve("cache/io"));
 
@@ -71,7 +72,7 @@ final class Workspace implements AutoCloseable {
         gpg("--passphrase=", "--quick-generate-key", EMAIL, "ed25519", "sign").assertSuccess();
     }
 
-    /** Downloads the Maven that {@link #dev} then uses. Central's plugin does not run on 3.8. */
+    /** Downloads the Maven that {@link #currentMaven} then uses. Central's plugin does not run on 3.8. */
     void useCurrentMaven() {
         String artifact = "-Dartifact=org.apache.maven:apache-maven:" + MAVEN + ":tar.gz:bin";
         maven(sources, List.of("--non-recursive", artifact, "-DoutputDirectory=" + folder), "dependency:unpack")
@@ -98,10 +99,10 @@ final class Workspace implements AutoCloseable {
         return run(directory, List.of("bash", "-e", "-c", commands));
     }
 
-    /** Runs a verb of the script {@code dev} in the copy. */
-    Result dev(String verb, List<String> options, String... arguments) {
-        String path = "PATH=" + folder.resolve("apache-maven-" + MAVEN + "/bin") + ":" + System.getenv("PATH");
-        return run(sources, List.of("env", path, "./dev", verb), mavenOptions(), options, List.of(arguments));
+    /** Runs the Maven of {@link #useCurrentMaven} in the copy. */
+    Result currentMaven(List<String> options, String... arguments) {
+        String maven = folder.resolve("apache-maven-" + MAVEN + "/bin/mvn").toString();
+        return run(sources, List.of(maven), mavenOptions(), options, List.of(arguments));
     }
 
     private List<String> mavenOptions() {

@@ -40,6 +40,7 @@ import reactor.core.publisher.Mono;
 /** A real Spring Boot Admin without any setting of its own. It has Eureka's client, too. */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("integration")
 class AdminServerTest {
     private static final String ONLY_EUREKA = "gossip.discovery.enabled=false";
 

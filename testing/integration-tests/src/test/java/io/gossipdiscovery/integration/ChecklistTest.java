@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ import org.springframework.web.servlet.function.ServerResponse;
  * Without a timeout, a call would outlast the limit of its test.
  */
 @Timeout(value = 55, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("integration")
 class ChecklistTest {
 
     private final Applications applications = new Applications();

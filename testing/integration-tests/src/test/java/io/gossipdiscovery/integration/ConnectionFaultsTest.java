@@ -27,6 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -39,6 +40,7 @@ import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 
 /** What each client and gateway does if a connection fails, is redirected, or must use TLS. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("integration")
 class ConnectionFaultsTest {
     private static final String HOST = "127.0.0.1";
     private static final String WEBFLUX_GATEWAY = "WebFlux gateway";

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Spring Boot Devtools restarts an application within its process. Another node watches. */
 @Tag("slow")
+@Tag("integration")
 class DevtoolsTest {
     private static final int RESTARTS = 3;
 

@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -22,6 +23,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 
 /** Apache's client has five connections to an instance, so a call may wait long after it has got its instance. */
+@Tag("integration")
 class DrainTest {
     /** With five connections and answers of half a second, the last call is sent after 2.5 seconds. */
     private static final int CALLS = 30;

@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -23,6 +24,7 @@ import org.springframework.context.annotation.Configuration;
  * All instances behind a gateway restart, one after another. The next one stops as soon as the last
  * one is ready.
  */
+@Tag("integration")
 class GatewayRestartTest {
     private static final List<String> SERVICES =
             List.of(System.getProperty("restart.services", "cart,shop").split(","));

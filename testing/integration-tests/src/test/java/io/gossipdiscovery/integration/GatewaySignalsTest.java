@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -39,6 +40,7 @@ import reactor.core.publisher.Mono;
 
 /** What the load balancer learns from the WebFlux gateway. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("integration")
 class GatewaySignalsTest {
     private final Applications applications = new Applications(Applications.LOAD_BALANCER);
     private final ConfigurableApplicationContext gateway = applications.start(

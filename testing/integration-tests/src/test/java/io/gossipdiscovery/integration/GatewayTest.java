@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -39,6 +40,7 @@ import org.springframework.web.servlet.function.ServerResponse;
 
 /** Spring Cloud Gateway creates a route for each service that the discovery client finds. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("integration")
 class GatewayTest {
     private static final int CALLS = 20;
     private static final String WEBFLUX_GATEWAY = "spring.cloud.gateway.server.webflux.enabled=true";

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,6 +35,7 @@ import org.springframework.mock.env.MockEnvironment;
  * Binds the application settings that the README and the guides show. It runs on Spring Boot 3 and
  * 4.
  */
+@Tag("integration")
 class GuidePropertiesTest {
     private static final Path ROOT = Path.of("../..");
     private static final Pattern BLOCK =

@@ -10,6 +10,7 @@ import io.gossipdiscovery.integration.ImpostorTest.Impostor;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ApplicationContext;
@@ -22,6 +23,7 @@ import org.springframework.web.service.registry.ImportHttpServices;
 /**
  * Repeats {@link ImpostorTest} with groups of HTTP interface clients, which Spring Boot 3 lacks.
  */
+@Tag("integration")
 class HttpInterfaceImpostorTest {
 
     @ParameterizedTest

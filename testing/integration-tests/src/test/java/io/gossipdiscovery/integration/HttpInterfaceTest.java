@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -34,6 +35,7 @@ import org.springframework.web.service.registry.ImportHttpServices;
 
 /** An HTTP interface client calls the service that has the name of its group. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("integration")
 class HttpInterfaceTest {
     private static final int CALLS = 20;
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.springframework.context.annotation.Bean;
  * and a filter keep calls away from a member that registers another service.
  */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("integration")
 class ImpostorTest {
     static final String HOST = "a.store.shop.internal";
     private static final String RECIPE = "spring.main.sources=" + Recipe.class.getName();

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * in another JVM, which has a network namespace of its own.
  */
 @Tag("release")
+@Tag("integration")
 class LostInstanceTest {
     // On an overloaded machine, a healthy instance must still answer within these times, and gossip
     // must suspect a lost one.

@@ -16,11 +16,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each client and gateway tells the cluster about a call that found no instance. */
+@Tag("integration")
 class MissingServiceTest {
     @ParameterizedTest
     @ValueSource(

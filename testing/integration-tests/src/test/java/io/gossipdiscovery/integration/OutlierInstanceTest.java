@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import reactor.core.publisher.Mono;
 
 /** Each client and gateway, with the default settings, calls a sick and a healthy instance. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("integration")
 class OutlierInstanceTest {
     private static final int CALLS = 30;
 

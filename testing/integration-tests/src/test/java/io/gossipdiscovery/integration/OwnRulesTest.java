@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -53,6 +54,7 @@ import reactor.core.scheduler.Schedulers;
  * rule has a service with three instances, of which the first answers 500.
  */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("integration")
 class OwnRulesTest {
     private static final String SPRING = "spring.cloud.loadbalancer.";
     private static final int CALLS = 60;

@@ -59,6 +59,7 @@ import org.springframework.web.servlet.function.ServerResponse;
 @Tag("slow")
 @Tag("boot3")
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("integration")
 class ServedRequestsTest {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);

@@ -15,10 +15,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With each client and gateway, a single call that gets no answer makes the caller's node probe the instance. */
+@Tag("integration")
 class UnansweredCallTest {
 
     @ParameterizedTest

@@ -21,6 +21,7 @@ import org.springframework.util.FileSystemUtils;
 @ExtendWith(KubernetesExtension.class)
 @StorefrontWithCalls
 @Tag("release")
+@Tag("kubernetes")
 class AdoptionGuideIT {
     private static final String WITH_STARTER =
             "images: [{name: example/without-gossip, newName: example/with-calls}]\n";

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @ExtendWith(KubernetesExtension.class)
 @Tag("release")
+@Tag("kubernetes")
 class AgentImageIT {
     private static final String TOKEN = "0123456789abcdef0123456789abcdef";
 

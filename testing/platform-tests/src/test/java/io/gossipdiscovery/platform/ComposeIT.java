@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Runs {@code compose.yaml}. The control is the name that Compose gives to the service. */
-@Tag("release")
 @Tag("compose")
 class ComposeIT {
     private static final int REPLICAS = 3;

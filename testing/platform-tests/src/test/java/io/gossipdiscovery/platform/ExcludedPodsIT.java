@@ -11,6 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** No pod gets calls by gossip that Kubernetes withholds from it. */
 @ExtendWith(KubernetesExtension.class)
+@Tag("kubernetes")
 class ExcludedPodsIT {
     static final String BLUE = "app=payments,color=blue";
     static final String GREEN = "app=payments,color=green";

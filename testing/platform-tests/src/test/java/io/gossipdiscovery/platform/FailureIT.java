@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Containers, nodes and whole clusters that fail. */
 @ExtendWith(KubernetesExtension.class)
 @Tag("release")
+@Tag("kubernetes")
 class FailureIT {
     @Test
     void aKilledContainerLosesOnlyTheCallsThatItWasServing(Shop shop) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The Service takes the calls when gossip fails, but not when calls are withheld on purpose. */
 @ExtendWith(KubernetesExtension.class)
 @StorefrontWithCalls
+@Tag("kubernetes")
 class FallbackIT {
     private static final String PROBLEM = "Calls to orders go to the fallback address.";
 

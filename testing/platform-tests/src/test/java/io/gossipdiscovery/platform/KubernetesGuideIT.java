@@ -9,6 +9,7 @@ import static io.gossipdiscovery.platform.ExcludedPodsIT.removePayments;
 import io.gossipdiscovery.network.GuidePage;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * kubernetes.md that prepare the namespace.
  */
 @ExtendWith(KubernetesExtension.class)
+@Tag("kubernetes")
 class KubernetesGuideIT {
     private static final GuidePage PAGE = new GuidePage("deploy.md", KubernetesGuideIT.class);
 

@@ -19,6 +19,7 @@ import tools.jackson.databind.node.ArrayNode;
 /** Runs the blocks of kubernetes.md that change nothing in the cluster. */
 @ExtendWith(KubernetesExtension.class)
 @Tag("release")
+@Tag("kubernetes")
 class KubernetesPageIT {
     private static final String DEPLOYMENT =
             "{apiVersion: apps/v1, kind: Deployment, metadata: {name: orders}, spec: {template: {spec: {containers: [{name: orders}]}}}}";

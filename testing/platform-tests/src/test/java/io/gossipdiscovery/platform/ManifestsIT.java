@@ -10,6 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The manifests fit the layout and the rules of a real cluster. */
 @ExtendWith(KubernetesExtension.class)
+@Tag("kubernetes")
 class ManifestsIT {
     @Test
     @Tag("release")

@@ -15,6 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Changes that an operator makes on purpose lose no call. */
 @ExtendWith(KubernetesExtension.class)
+@Tag("kubernetes")
 class RolloutIT {
     @Test
     void aRollingUpdateLosesNoCallAndLogsNoWarning(Shop shop) {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A rollout whose pods cannot join the cluster stalls, and the old pods keep serving. */
 @ExtendWith(KubernetesExtension.class)
+@Tag("kubernetes")
 class StalledRolloutIT {
     /** Longer than every timeout of a starting application. The longest one is 40 seconds. */
     private static final int STALL_SECONDS = 45;

@@ -21,6 +21,7 @@ import org.springframework.util.FileSystemUtils;
  */
 @ExtendWith(KubernetesExtension.class)
 @Tag("release")
+@Tag("kubernetes")
 class SwitchOffIT {
 
     private static final String NAMESPACE = "shop-team";

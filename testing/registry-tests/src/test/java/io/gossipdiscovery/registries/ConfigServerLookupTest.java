@@ -19,12 +19,14 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.commons.util.InetUtilsProperties;
 import org.springframework.core.env.StandardEnvironment;
 
+@Tag("registry")
 class ConfigServerLookupTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * Compares each step of the migration with a control, which is the same replacement of an instance
  * with Eureka alone. Both make the same calls after each event of the replacement.
  */
+@Tag("registry")
 class FromEurekaTest extends Rollouts {
     /** The number of calls through the load balancer, and also of those without it. */
     private static final int CALLS = 5;

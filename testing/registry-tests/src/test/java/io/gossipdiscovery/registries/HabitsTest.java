@@ -28,6 +28,7 @@ import java.util.function.Predicate;
 import org.apache.catalina.startup.Tomcat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -63,6 +64,7 @@ import org.springframework.web.reactive.function.client.WebClient;
  */
 @ParameterizedClass
 @EnumSource(names = {"EUREKA", "GOSSIP"})
+@Tag("registry")
 class HabitsTest {
     private static final Servers SERVERS = new Servers();
 

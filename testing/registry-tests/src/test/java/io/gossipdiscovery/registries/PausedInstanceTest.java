@@ -26,6 +26,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /** The only instance of a service pauses under load, until Tomcat's accept queue is full and its port is silent. */
 @Tag("release")
+@Tag("registry")
 class PausedInstanceTest {
     private static final Duration BETWEEN_CALLS = Duration.ofMillis(25);
     private static final int CALLS = 400;

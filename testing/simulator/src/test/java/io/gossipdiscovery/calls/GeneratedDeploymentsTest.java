@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * failed connections and the application's own rules. {@code -Dsim.calls=1-600} selects other
  * seeds. Tune the caller on those, so that the default seeds remain an independent check.
  */
-@Tag("slow")
+@Tag("simulate")
 class GeneratedDeploymentsTest {
     private static Results<Deployment> results;
 

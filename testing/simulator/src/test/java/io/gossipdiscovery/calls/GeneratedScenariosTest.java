@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * Compares the choice among equal instances with round robin. {@code -Dsim.calls=1-600} selects
  * other seeds. Tune the caller on those, so that the default seeds remain an independent check.
  */
-@Tag("slow")
+@Tag("simulate")
 class GeneratedScenariosTest {
     private static final int COMBINATIONS = Integer.getInteger("sim.combinations", 300);
     private static final int WEIGHTED = Integer.getInteger("sim.weighted", SeedCount.of(150));

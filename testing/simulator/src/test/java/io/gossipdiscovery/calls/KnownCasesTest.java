@@ -66,7 +66,7 @@ class KnownCasesTest {
     /** The ratio is taken over many seeds, because that of a single one can be off by half. */
     @ParameterizedTest
     @MethodSource("conditions")
-    @Tag("slow")
+    @Tag("simulate")
     void aBrokenInstanceIsAlsoAvoidedWhileAllInstancesAreAffected(Condition condition, double limit) {
         Traffic traffic = Traffic.of(1, 20, Work.of(0.1), 5 * condition.maxSlowness());
         Incident incident = Incident.ofOne(new Fault.WrongStatus(500, 1), 60);

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * looks at the page must be right, from the 30th second of a fault and from the first second of a
  * repair.
  */
-@Tag("slow")
+@Tag("simulate")
 class GeneratedFaultsTest {
 
     private static final List<String> NAMES = List.of("gateway", "orders", "tax");

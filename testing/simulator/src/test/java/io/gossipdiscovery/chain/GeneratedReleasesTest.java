@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * One instance of a new version joins 2 to 10 old ones, each of which gets 3 to 50 calls a second
  * from one busy or up to 30 quiet callers. The page is looked at every two seconds.
  */
-@Tag("slow")
+@Tag("simulate")
 class GeneratedReleasesTest {
 
     private static final int SECONDS = 300;

@@ -28,7 +28,7 @@ class ConversationsTest {
             return;
         }
         assertThat(actual)
-                .as("%s; ./dev conversations updates it", file.getFileName())
+                .as("%s; -Dconversations.rewrite updates it", file.getFileName())
                 .containsExactlyElementsOf(expected);
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AddressChangeTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 5, 10, 50})
-    @Tag("slow")
+    @Tag("simulate")
     void callersStopUsingANodeThatOnlyRepliesCanReach(int nodes) {
         SimCluster cluster =
                 Scenario.formed(SimCluster.of(nodes).seed(nodes).scenario("NAT").seeds(0));

@@ -33,7 +33,7 @@ class CrashTest {
     }
 
     @RandomSeeds(3)
-    @Tag("slow")
+    @Tag("simulate")
     void halfOfTheNodesCanCrashAtOnce(long seed) {
         SimCluster cluster = Scenario.formed(100, seed, "half crashes");
         for (int i = 1; i < 100; i += 2) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Publishes events in many small clusters with random faults. The simulator fails if a node gets an
  * event twice or in the wrong order, or a query twice.
  */
-@Tag("slow")
+@Tag("simulate")
 class EventSwarmTest {
     /** {@code -Dsim.events=10000} runs more of them. */
     @RandomSeeds(value = 300, countProperty = "sim.events")

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 
 /** A node comes and goes again and again. */
-@Tag("slow")
+@Tag("simulate")
 class FlappingTest {
     private static final int FLAPPING = 4;
     private static final Duration FIVE_SECONDS = Duration.ofSeconds(5);

@@ -105,7 +105,7 @@ class HalfNetworkTest {
     }
 
     /** {@code -Dsim.swarm=3000} runs more of them. */
-    @Tag("slow")
+    @Tag("simulate")
     @RandomSeeds(value = 150, countProperty = "sim.swarm")
     void viewsConvergeOrAProblemIsReported(long seed) {
         SplittableRandom random = new SplittableRandom(seed);

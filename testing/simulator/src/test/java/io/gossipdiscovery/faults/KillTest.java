@@ -15,7 +15,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 
 /** A process ends, but its machine runs on: it refuses connections and closes lifelines. */
-@Tag("slow")
+@Tag("simulate")
 class KillTest {
     private static final int KILLED = 1;
 

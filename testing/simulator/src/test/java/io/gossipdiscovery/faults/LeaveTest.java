@@ -32,7 +32,7 @@ class LeaveTest {
     }
 
     @RandomSeeds(5)
-    @Tag("slow")
+    @Tag("simulate")
     void theLeaveMessageReachesAHundredNodesDirectly(long seed) {
         SimCluster cluster = Scenario.formed(100, seed, "leave");
         cluster.leave(4);
@@ -44,7 +44,7 @@ class LeaveTest {
      * in the end. A leave must not take longer to spread than a crash takes to be noticed.
      */
     @RandomSeeds(5)
-    @Tag("slow")
+    @Tag("simulate")
     void theLeaveMessageReachesAHundredNodesDespiteLoss(long seed) {
         for (double loss : new double[] {0.1, 0.2}) {
             SimCluster cluster = Scenario.formed(100, seed, "leave with loss");
@@ -56,13 +56,13 @@ class LeaveTest {
 
     /** With this seed, both direct messages and the first gossip to one node are lost. */
     @Test
-    @Tag("slow")
+    @Tag("simulate")
     void aNodeThatMissesTheLeaveMessageLearnsOfItLater() {
         theLeaveMessageReachesAHundredNodesDespiteLoss(29);
     }
 
     @RandomSeeds(3)
-    @Tag("slow")
+    @Tag("simulate")
     void theLeaveMessageReachesMoreNodesThanAreToldDirectly(long seed) {
         SimCluster cluster = Scenario.formed(400, seed, "leave");
         cluster.leave(4);

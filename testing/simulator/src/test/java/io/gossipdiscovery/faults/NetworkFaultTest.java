@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Packets are lost, damaged, or do not pass some links. */
-@Tag("slow")
+@Tag("simulate")
 class NetworkFaultTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 

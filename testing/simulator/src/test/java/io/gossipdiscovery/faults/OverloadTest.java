@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 
 /** Nodes with limited CPU time, which keep their catalogs and check ports as real ones do. */
-@Tag("slow")
+@Tag("simulate")
 class OverloadTest {
 
     /** The assumed cost of a step on a node that shares its CPU with a busy application. */

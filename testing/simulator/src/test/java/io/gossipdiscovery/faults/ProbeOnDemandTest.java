@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Callers probe an instance that leaves a call unanswered. The control is the same cluster with only random probes. */
-@Tag("slow")
+@Tag("simulate")
 class ProbeOnDemandTest {
     private static final Duration FAST = Duration.ofMillis(5);
     private static final Duration LIMIT = Duration.ofSeconds(30);

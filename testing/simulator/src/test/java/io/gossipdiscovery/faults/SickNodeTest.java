@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 
 /** Nodes that lose what they receive suspect healthy nodes. Callers must go on using these. */
-@Tag("slow")
+@Tag("simulate")
 class SickNodeTest {
     private static final int NODES = 20;
     private static final Duration TWENTY_SECONDS = Duration.ofSeconds(20);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
  * Runs many small clusters with random faults. Each run uses other kinds of faults. Every other one
  * encrypts its packets.
  */
-@Tag("slow")
+@Tag("simulate")
 class SwarmTest {
     /** {@code -Dsim.swarm=10000} runs more of them. */
     @RandomSeeds(value = 500, countProperty = "sim.swarm")

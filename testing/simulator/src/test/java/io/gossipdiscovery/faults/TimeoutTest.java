@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 
 /** Timeouts follow the measured round trips, and nothing else that happens in the cluster. */
-@Tag("slow")
+@Tag("simulate")
 class TimeoutTest {
     /** Three attempts of 200 ms, and a little for the checks of the simulator. */
     private static final Duration NORMAL_PROBE = Duration.ofMillis(650);

@@ -40,7 +40,7 @@ class WhoIsCalledTest {
     }
 
     @RandomSeeds(2)
-    @Tag("slow")
+    @Tag("simulate")
     void threeCallersThatLoseTheGossipPortKeepAllInstances(long seed) {
         SimCluster cluster = cluster(27, seed, "gossip port blocked");
         for (int caller = 0; caller < CALLERS; caller++) {
@@ -63,7 +63,7 @@ class WhoIsCalledTest {
 
     /** Its connections are accepted and no reply arrives, so all others look frozen to it. */
     @RandomSeeds(5)
-    @Tag("slow")
+    @Tag("simulate")
     void aCallerWhoseGossipPortIsFilteredKeepsAllInstances(long seed) {
         for (int size : List.of(2, 3, 4, 30)) {
             SimCluster cluster = Scenario.formed(SimCluster.of(size)

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * <p>{@code -Dorders.depth=8} sets the number of choices, {@code -Dorders.lost=2} the number of
  * packets that may be lost.
  */
-@Tag("slow")
+@Tag("simulate")
 class EveryOrderTest {
     private static final int DEPTH = Integer.getInteger("orders.depth", 6);
     private static final int MAX_LOST = Integer.getInteger("orders.lost", 1);

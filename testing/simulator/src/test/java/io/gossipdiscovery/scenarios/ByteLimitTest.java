@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 
 /** There is more news than nodes may send at once. */
-@Tag("slow")
+@Tag("simulate")
 class ByteLimitTest {
     /** A quarter of the default. */
     private static final int BYTES_PER_SECOND = 64_000;

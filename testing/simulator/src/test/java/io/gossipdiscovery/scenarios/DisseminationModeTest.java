@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 
 /** Push, pull and push-pull. */
-@Tag("slow")
+@Tag("simulate")
 class DisseminationModeTest {
     private static final int NODES = 64;
 

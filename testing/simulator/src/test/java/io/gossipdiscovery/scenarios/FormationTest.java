@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 
 /** Nodes start and find each other through their seeds. */
-@Tag("slow")
+@Tag("simulate")
 class FormationTest {
     @RandomSeeds(5)
     void threeNodesFindEachOther(long seed) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What it costs if one node has 255 instances. All of them have about 24 kB. */
-@Tag("slow")
+@Tag("simulate")
 class ManyInstancesTest {
     private static final int OWNER = 3;
 

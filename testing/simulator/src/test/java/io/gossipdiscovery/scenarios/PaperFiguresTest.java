@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the SWIM paper says about large clusters and averages. The seeds are fixed. */
-@Tag("slow")
+@Tag("simulate")
 class PaperFiguresTest {
     private static final NodeConfig LAN = NodeConfig.lan();
 

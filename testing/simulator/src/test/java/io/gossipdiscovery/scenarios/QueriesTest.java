@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QueriesTest {
     @ParameterizedTest
     @CsvSource({"6, 0, 10", "6, 0.2, 10", "30, 0, 10", "6, 0, 65536"})
-    @Tag("slow")
+    @Tag("simulate")
     void eachApplicationGetsEachQueryOnce(int askers, double loss, int bytes) {
         SimCluster cluster = Scenario.formed(askers + 1, askers, "many queries");
         cluster.network().setQuality(LinkQuality.calm().withLoss(loss));

@@ -26,7 +26,7 @@ class SyncTest {
 
     /** Everything that a node knows would be about 40 KB. */
     @RandomSeeds(2)
-    @Tag("slow")
+    @Tag("simulate")
     void aSyncCostsOnlyWhatDiffers(long seed) {
         int nodes = 300;
         // With slow probes, nobody suspects the deaf node. Its refutation would count as traffic.

@@ -30,7 +30,7 @@ class VisibilityTest {
         awaitAll(Scenario.formed(100, seed, "visible"), CHANGED, Duration.ofMillis(300));
     }
 
-    @Tag("slow")
+    @Tag("simulate")
     @RandomSeeds(2)
     void fiveHundredNodesSeeAChangeWithin600Milliseconds(long seed) {
         awaitAll(Scenario.formed(500, seed, "visible"), CHANGED, Duration.ofMillis(600));

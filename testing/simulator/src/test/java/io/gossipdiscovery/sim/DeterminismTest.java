@@ -61,7 +61,7 @@ class DeterminismTest {
 
     /** Another JVM has other identity hashes, and another order of {@code Set.of}. */
     @Test
-    @Tag("slow")
+    @Tag("simulate")
     void anotherJvmGivesTheSameRun() throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

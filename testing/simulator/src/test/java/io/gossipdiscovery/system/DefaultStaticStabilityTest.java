@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
 /** Checks static stability for an application that calls ten instances through Spring's own load balancer. */
-@Tag("slow")
+@Tag("simulate")
 class DefaultStaticStabilityTest {
     private static final int INSTANCES = 10;
     private static final Duration FAULT = Duration.ofMinutes(15);

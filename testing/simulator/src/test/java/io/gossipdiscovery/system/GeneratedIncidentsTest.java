@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 
 /** Checks what the cluster page says in generated systems against what the generator has broken. */
-@Tag("slow")
+@Tag("simulate")
 class GeneratedIncidentsTest {
 
     private static final Map<Sabotage, Score> scores = new EnumMap<>(Sabotage.class);

@@ -4,7 +4,7 @@ import io.gossipdiscovery.sim.runtime.RandomSeeds;
 import org.junit.jupiter.api.Tag;
 
 /** Checks static stability, its opposite, and that people are told, in generated systems. */
-@Tag("slow")
+@Tag("simulate")
 class GeneratedSystemsTest {
     /** One of this many runs has a fault that lasts for hours. */
     private static final int LONG_RUN_INTERVAL = Integer.getInteger("sim.systems.long", 100);

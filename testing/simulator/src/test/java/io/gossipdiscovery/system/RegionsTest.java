@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
  * One cluster spans three regions, of which two are cut apart while the third reaches both. Spring's zone preference
  * keeps a call within its region only as long as the list has an instance there.
  */
-@Tag("slow")
+@Tag("simulate")
 class RegionsTest {
     private static final Duration STEP = Duration.ofMillis(20);
     private static final Duration LONGEST_CUT = Duration.ofMinutes(5);

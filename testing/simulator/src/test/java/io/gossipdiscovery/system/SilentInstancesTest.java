@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
  * All instances of a service become silent for a caller with Spring's own load balancer. The control is Eureka, whose
  * list does not change before a lease expires.
  */
-@Tag("slow")
+@Tag("simulate")
 class SilentInstancesTest {
     private static final Duration LEASE = Duration.ofSeconds(90);
     private static final Duration STEP = Duration.ofMillis(25);

@@ -38,7 +38,7 @@ class EndpointTypesTest {
         }
 
         assertThat(FILE)
-                .as("If you changed a record, run ./dev endpoint-types and then ./dev types")
+                .as("If you changed a record, run this test with -Dendpoint.rewrite, and then .ci/run lint")
                 .hasContent(expected);
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code BootLinesTest} of the publishing tests starts real applications with wrong artifacts. */
+/** {@code BootLinesIT} of the publishing tests starts real applications with wrong artifacts. */
 class BootVersionCheckTest {
     private static final String STARTER_3 = "gossip-discovery-spring-boot3-starter";
     private static final String STARTER_4 = "gossip-discovery-spring-boot-starter";

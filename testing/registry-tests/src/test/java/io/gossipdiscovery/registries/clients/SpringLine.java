@@ -1,5 +1,6 @@
 package io.gossipdiscovery.registries.clients;
 
+import io.gossipdiscovery.processes.Build;
 import io.gossipdiscovery.processes.ChildProcess;
 import java.io.File;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import java.util.Map;
 public enum SpringLine {
     BOOT_2_7("2.7.18", "2021.0.9"),
     BOOT_3_5("3.5.16", "2025.0.0"),
-    BOOT_4(System.getProperty("spring-boot.version"), System.getProperty("spring-cloud.version"));
+    BOOT_4(Build.property("spring-boot.version"), Build.property("spring-cloud.version"));
 
     private final String boot;
     private final String cloud;
@@ -63,7 +64,7 @@ public enum SpringLine {
                     "--batch-mode",
                     "--quiet",
                     "--file=" + folder.resolve("pom.xml"),
-                    "-Dmaven.repo.local=" + System.getProperty("maven.repo.local"),
+                    "-Dmaven.repo.local=" + Build.property("settings.localRepository"),
                     "-Dboot=" + boot,
                     "-Dcloud=" + cloud,
                     "-Dmdep.outputFile=" + output,

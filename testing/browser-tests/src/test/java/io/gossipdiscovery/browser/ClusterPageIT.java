@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The cluster page in a browser, while members come and go. The application lacks the module for calls. */
 @RequiresChromium
-class ClusterPageTest {
+@Tag("browser")
+class ClusterPageIT {
     /** What the page may say only if it has counted requests. */
     private static final String ABOUT_REQUESTS = "(?i)request|measured|counted|caller|healthy|load-balancer|module";
 

@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -24,7 +25,8 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** A real Prometheus finds all instances through one application, and scrapes them. */
-class PrometheusTest {
+@Tag("registry")
+class PrometheusIT {
     private static final String EXPOSED = "management.endpoints.web.exposure.include=gossip,prometheus";
     private static final Pattern LISTENING = Pattern.compile("Listening on.* address=127\\.0\\.0\\.1:(\\d+)\\s");
 
@@ -87,7 +89,7 @@ class PrometheusTest {
 
     private void start(Path program, String applicationPort) throws IOException {
         String job = Files.readString(Path.of("../../docs/guide/operate.md"))
-                .split("PrometheusTest -->\n```yaml")[1]
+                .split("PrometheusIT -->\n```yaml")[1]
                 .split("```")[0];
         Files.writeString(
                 directory.resolve("prometheus.yml"),
@@ -116,8 +118,8 @@ class PrometheusTest {
     /** Each text has the service, its status in the cluster, and the result of the last scrape. */
     private void awaitTargets(String... expected) {
         await().atMost(LIMIT)
-                .untilAsserted(() ->
-                        assertThat(targets()).map(PrometheusTest::describe).containsExactlyInAnyOrder(expected));
+                .untilAsserted(
+                        () -> assertThat(targets()).map(PrometheusIT::describe).containsExactlyInAnyOrder(expected));
     }
 
     private static String describe(Map<String, Object> target) {

@@ -4,22 +4,28 @@ import static io.gossipdiscovery.publishing.Program.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.processes.Build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Builds one application with Spring Boot 3 and 4, and with right and wrong released artifacts. */
 @ExtendWith(Release.Shared.class)
-class BootLinesTest {
-    private static final String BOOT_3 = System.getProperty("boot3.spring-boot.version");
-    private static final String BOOT_4 = System.getProperty("spring-boot.version");
+@Execution(ExecutionMode.SAME_THREAD)
+@Tag("publishing")
+class BootLinesIT {
+    private static final String BOOT_3 = Build.property("boot3.spring-boot.version");
+    private static final String BOOT_4 = Build.property("spring-boot.version");
     private static final String STARTER_3 = "gossip-discovery-spring-boot3-starter";
     private static final String STARTER_4 = "gossip-discovery-spring-boot-starter";
     private static final String BUS_3 = "gossip-discovery-spring-boot3-cloud-bus";
@@ -96,7 +102,7 @@ class BootLinesTest {
 
     @Test
     void anApplicationOnBoot3GetsNoJarOfBoot4() throws IOException {
-        List<String> jars = ReleaseTest.entries(Project.RIGHT_3.folder().resolve("target/application.jar")).stream()
+        List<String> jars = ReleaseIT.entries(Project.RIGHT_3.folder().resolve("target/application.jar")).stream()
                 .filter(name -> name.endsWith(".jar"))
                 .map(name -> Path.of(name).getFileName().toString())
                 .toList();

@@ -22,6 +22,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
@@ -33,7 +34,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.web.client.RestClient;
 
 /** Restarts Python servers and their agents, one after the other, while Spring calls them. */
-class ProgramRestartTest {
+@Tag("registry")
+class ProgramRestartIT {
     private static final Path JAR = Path.of("../../extensions/cli/target/gossip.jar");
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
@@ -90,7 +92,7 @@ class ProgramRestartTest {
                 Stream.of(System.getenv("PATH").split(File.pathSeparator))
                         .anyMatch(it -> Files.isExecutable(Path.of(it, "python3"))),
                 "needs python3");
-        assertThat(JAR).as("./dev registry builds it").exists();
+        assertThat(JAR).as("mvn package builds it").exists();
         try (ConfigurableApplicationContext caller = startCaller()) {
             GossipNode node = caller.getBean(GossipNode.class);
             String seed = node.discovery().self().address().toString();

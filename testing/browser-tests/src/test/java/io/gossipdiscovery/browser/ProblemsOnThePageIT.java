@@ -9,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The headline is the worst problem. A picture of each state is saved in {@code target}. */
 @RequiresChromium
-class ProblemsOnThePageTest {
+@Tag("browser")
+class ProblemsOnThePageIT {
 
     private static final String ALARM = "h1.alarm";
     private static final String AMBER = "h1.amber";

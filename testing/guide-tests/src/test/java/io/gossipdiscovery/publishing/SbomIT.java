@@ -10,15 +10,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Compares the released jars with their software bills of materials. */
 @ExtendWith(Release.Shared.class)
-class SbomTest {
+@Execution(ExecutionMode.SAME_THREAD)
+@Tag("publishing")
+class SbomIT {
     private final Release release;
 
     private record Sbom(List<Component> components) {}
@@ -27,7 +32,7 @@ class SbomTest {
 
     private record NpmPackage(Map<String, String> dependencies) {}
 
-    SbomTest(Release release) {
+    SbomIT(Release release) {
         this.release = release;
     }
 
@@ -62,10 +67,10 @@ class SbomTest {
     private List<Component> contained(String module) throws IOException {
         Path jar = file(module, ".jar");
         List<Component> libraries = new ArrayList<>();
-        for (String entry : ReleaseTest.entries(jar)) {
+        for (String entry : ReleaseIT.entries(jar)) {
             if (entry.endsWith("/pom.properties") && !entry.contains("/gossip-discovery-" + module + "/")) {
                 Properties pom = new Properties();
-                pom.load(new StringReader(ReleaseTest.read(jar, entry)));
+                pom.load(new StringReader(ReleaseIT.read(jar, entry)));
                 String name = pom.getProperty("artifactId");
                 String version = pom.getProperty("version");
                 String purl = "pkg:maven/%s/%s@%s?type=jar".formatted(pom.get("groupId"), name, version);

@@ -9,13 +9,18 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Tests the checks of Javadoc and compatibility. A small module with our parent POM and the plugins
  * of the core is released as 1.0.0. Each test then builds a changed version 1.1.0.
  */
-class ApiChecksTest {
+@Execution(ExecutionMode.SAME_THREAD)
+@Tag("publishing")
+class ApiChecksIT {
     private static final String PACKAGE = "io.gossipdiscovery.model";
 
     /** The bodies of the source files by name. */
@@ -172,13 +177,11 @@ class ApiChecksTest {
             <repositories>
                 <repository><id>released</id><url>%s</url></repository>
             </repositories>
-            %s
         </project>
         """.formatted(
                         element("parent", core),
                         version,
-                        workspace.sources.resolve("target/release").toUri(),
-                        element("build", core));
+                        workspace.sources.resolve("target/release").toUri());
     }
 
     private static String element(String name, String xml) {

@@ -4,6 +4,7 @@ import static io.gossipdiscovery.publishing.Release.VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.processes.Build;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,8 +22,11 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.w3c.dom.Document;
 import org.w3c.dom.NodeList;
 
@@ -32,7 +36,9 @@ import org.w3c.dom.NodeList;
  * release also compares the API with that of the latest published release, if there is one.
  */
 @ExtendWith(Release.Shared.class)
-class ReleaseTest {
+@Execution(ExecutionMode.SAME_THREAD)
+@Tag("publishing")
+class ReleaseIT {
     private static final String BOM = "gossip-discovery-bom";
     private static final String CORE = "gossip-discovery-core";
     private static final String STARTER = "gossip-discovery-spring-boot-starter";
@@ -91,7 +97,7 @@ class ReleaseTest {
         String dependencies = Files.readString(sample.resolve("pom.xml")).split("</?dependencies>")[1];
         release.writePom(
                 project,
-                System.getProperty("spring-boot.version"),
+                Build.property("spring-boot.version"),
                 bom + "<dependencies>" + dependencies + "</dependencies>");
         Workspace.copy(sample.resolve("src"), project.resolve("src"));
 
@@ -108,7 +114,7 @@ class ReleaseTest {
     @Test
     void theDemonstrationOfTheReadmeRuns() throws IOException {
         String command = Files.readString(workspace.sources.resolve("README.md"))
-                .split("ReleaseTest -->\n```shell\n")[1]
+                .split("ReleaseIT -->\n```shell\n")[1]
                 .split("\n")[0];
 
         assertThat(workspace.asPrinted(command).assertSuccess())

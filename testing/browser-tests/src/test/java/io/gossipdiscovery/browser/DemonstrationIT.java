@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.demo.Demonstration;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The demonstration of the README, with real processes and the cluster page in a browser. */
 @RequiresChromium
-class DemonstrationTest {
+@Tag("browser")
+class DemonstrationIT {
     private final Demonstration demonstration = new Demonstration();
     private final Browser browser = new Browser();
 

@@ -17,12 +17,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends the same requests to a real Consul and to the bridge, which have the same instance. */
-class SameAsConsulTest {
+@Tag("registry")
+class SameAsConsulIT {
     private static final String REGISTRATION = """
             {"ID": "a", "Name": "orders", "Address": "127.0.0.2", "Port": 80, "Tags": ["new"],
              "Meta": {"zone": "eu", "version": "2", "secure": "false"},

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Spring Cloud Consul reads the bridge, with its registration off. */
 @Tag("release")
-class SpringConsulClientTest {
+@Tag("registry")
+class SpringConsulClientIT {
     /** Spring Cloud logs this warning with any registry. */
     private static final String UNRELATED = ".*LoadBalancerCaffeineWarnLogger.*";
 

@@ -8,11 +8,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The page answers the first question on call: which services cannot be called? */
 @RequiresChromium
-class ServicesOnThePageTest {
+@Tag("browser")
+class ServicesOnThePageIT {
     private static final String ALARM = "h1.alarm";
     private static final String CALM = "h1:not(.alarm)";
     private static final String AMBER = "h1.amber";

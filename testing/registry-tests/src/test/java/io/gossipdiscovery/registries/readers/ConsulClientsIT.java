@@ -30,7 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Real programs read the bridge by HTTP, with the configurations of the guide. */
-class ConsulClientsTest {
+@Tag("registry")
+class ConsulClientsIT {
     static final String TRAEFIK = """
             global:
               checkNewVersion: false

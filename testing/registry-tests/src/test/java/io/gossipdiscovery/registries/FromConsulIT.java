@@ -15,8 +15,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
 
 @Tag("release")
-class FromConsulTest extends Rollouts {
-    FromConsulTest() {
+@Tag("registry")
+class FromConsulIT extends Rollouts {
+    FromConsulIT() {
         super(Registry.CONSUL);
     }
 

@@ -10,11 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With the module for calls, the page of the gateway shows its own calls and those of the other applications. */
 @RequiresChromium
-class CallsOnThePageTest {
+@Tag("browser")
+class CallsOnThePageIT {
 
     private final Cluster cluster = Cluster.withCalls();
     private final Browser browser = new Browser();

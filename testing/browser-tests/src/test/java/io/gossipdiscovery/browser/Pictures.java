@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /** Makes the pictures of the documentation from a running cluster, see testing/README.md. */
 @RequiresChromium
 @EnabledIfSystemProperty(named = "pictures", matches = "true", disabledReason = "no -Dpictures")
-class PicturesTest {
+class Pictures {
     private static final Path DIRECTORY = Path.of("../../docs/images");
 
     private final Browser browser = new Browser("--hide-scrollbars", "--window-size=1200,1400");

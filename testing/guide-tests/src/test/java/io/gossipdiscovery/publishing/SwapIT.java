@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.gossipdiscovery.network.GuidePage;
+import io.gossipdiscovery.processes.Build;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -18,8 +19,11 @@ import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,11 +34,13 @@ import tools.jackson.databind.json.JsonMapper;
  * in its place. It compares what Spring makes of them, also with gossip switched off.
  */
 @ExtendWith(Release.Shared.class)
-class SwapTest {
+@Execution(ExecutionMode.SAME_THREAD)
+@Tag("publishing")
+class SwapIT {
     private static final Map<Integer, String> BOOT =
-            Map.of(3, System.getProperty("boot3.spring-boot.version"), 4, System.getProperty("spring-boot.version"));
+            Map.of(3, Build.property("boot3.spring-boot.version"), 4, Build.property("spring-boot.version"));
     private static final Map<Integer, String> CLOUD =
-            Map.of(3, System.getProperty("boot3.spring-cloud.version"), 4, System.getProperty("spring-cloud.version"));
+            Map.of(3, Build.property("boot3.spring-cloud.version"), 4, Build.property("spring-cloud.version"));
 
     /** The facts that may differ, apart from those about the two registries themselves. */
     private static final List<String> ACCEPTED = List.of(
@@ -85,7 +91,7 @@ class SwapTest {
     @BeforeAll
     static void build(Release release) throws IOException {
         projects = release.workspace.folder.resolve("swap");
-        String recipe = new GuidePage("migrate.md", SwapTest.class)
+        String recipe = new GuidePage("migrate.md", SwapIT.class)
                 .block("httpclient5")
                 .text()
                 .replaceFirst("<version>.*<", "<version>" + Release.VERSION + "<");
@@ -112,7 +118,7 @@ class SwapTest {
         release.workspace.maven(projects, List.of(), "package").assertSuccess();
 
         echo = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        echo.createContext("/", SwapTest::describeRequest);
+        echo.createContext("/", SwapIT::describeRequest);
         echo.start();
     }
 
@@ -152,9 +158,9 @@ class SwapTest {
         Files.copy(project(Kind.MVC, 4, "after").resolve("target/application.jar"), image.resolve("app.jar"));
         Files.writeString(
                 image.resolve("application.yaml"),
-                new GuidePage("migrate.md", SwapTest.class).block("key-file").text()
+                new GuidePage("migrate.md", SwapIT.class).block("key-file").text()
                         + "spring.application.name: shop\necho: none\n");
-        String commands = new GuidePage("deploy.md", SwapTest.class)
+        String commands = new GuidePage("deploy.md", SwapIT.class)
                 .block("ArchiveClassesAtExit")
                 .text();
 

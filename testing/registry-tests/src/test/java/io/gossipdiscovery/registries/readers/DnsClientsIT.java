@@ -26,7 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Real programs ask the bridge by DNS, with the configurations of the guide. */
-class DnsClientsTest {
+@Tag("registry")
+class DnsClientsIT {
     static final String HAPROXY = """
             resolvers gossip
                 nameserver bridge tcp@127.0.0.1:8600
