@@ -1,11 +1,11 @@
 package io.gossipdiscovery.bridge;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import org.junit.jupiter.api.Tag;
@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 @Tag("slow")
 class ArchitectureTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackagesOf(Bridge.class);
+            .importUrl(Bridge.class.getProtectionDomain().getCodeSource().getLocation())
+            .that(resideInAPackage("io.gossipdiscovery.bridge.."));
 
     @Test
     void theInternalPackagesFormNoCycle() {

@@ -68,7 +68,7 @@ class SuitesTest {
     @Test
     void eachClassWithTestsHasANameThatMavenFinds() {
         assertThat(sources)
-                .filteredOn(it -> !pathOf(it).matches(".*(Test|Tests|IT|Benchmark|/Pictures)\\.java"))
+                .filteredOn(it -> !pathOf(it).matches(".*(Test|IT|Benchmark|/ShopTests|/Pictures)\\.java"))
                 .filteredOn(it -> !read(it).contains("\nabstract class "))
                 .noneMatch(it -> TEST_METHOD.matcher(read(it)).find());
     }
