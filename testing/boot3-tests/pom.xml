@@ -222,6 +222,14 @@
                         <!-- Otherwise, a client computes a second key for each TLS handshake. -->
                         <jdk.tls.namedGroups>x25519</jdk.tls.namedGroups>
                     </systemPropertyVariables>
+                    <!-- Only the tests that need these libraries turn them on. Some contexts do not read application.properties. -->
+                    <environmentVariables>
+                        <EUREKA_CLIENT_ENABLED>false</EUREKA_CLIENT_ENABLED>
+                        <SPRING_CLOUD_GATEWAY_SERVER_WEBFLUX_ENABLED>false</SPRING_CLOUD_GATEWAY_SERVER_WEBFLUX_ENABLED>
+                        <SPRING_CLOUD_GATEWAY_SERVER_WEBMVC_ENABLED>false</SPRING_CLOUD_GATEWAY_SERVER_WEBMVC_ENABLED>
+                        <!-- An application runs without the module for calls, unless its test clears this property. -->
+                        <SPRING_AUTOCONFIGURE_EXCLUDE>io.gossipdiscovery.spring.calls.GossipCallsAutoConfiguration</SPRING_AUTOCONFIGURE_EXCLUDE>
+                    </environmentVariables>
                 </configuration>
                 <executions>
                     <execution>

@@ -87,7 +87,7 @@
             <artifactId>processes</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- This jar comes last, because it contains its libraries and an SLF4J provider, which must not replace Logback. -->
+        <!-- This jar comes last, because it contains its libraries and an SLF4J provider, which must not replace Logback. SLF4J warns about the second provider. -->
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-cli</artifactId>

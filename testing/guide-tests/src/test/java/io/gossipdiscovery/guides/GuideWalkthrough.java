@@ -1,6 +1,9 @@
 package io.gossipdiscovery.guides;
 
 import io.gossipdiscovery.network.GuidePage;
+import java.lang.reflect.Method;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -8,6 +11,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.platform.commons.annotation.Testable;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
 
 /**
  * Follows one page of the guides. Each test gets a new network, and together the tests must run
@@ -22,6 +28,7 @@ abstract class GuideWalkthrough {
     Network network;
 
     private final String[] programs;
+    private final Set<Method> started = new HashSet<>();
 
     GuideWalkthrough(String file, String... programs) {
         this.page = new GuidePage(file, getClass());
@@ -31,19 +38,22 @@ abstract class GuideWalkthrough {
     @BeforeEach
     void openNetwork(TestInfo test) {
         Network.assumeAvailable(programs);
+        started.add(test.getTestMethod().orElseThrow());
         network = new Network(test.getTestMethod().orElseThrow().getName());
     }
 
     @AfterEach
     void closeNetwork() {
-        if (!isSkipped()) {
+        if (network != null) {
             network.close();
         }
     }
 
+    /** Checks nothing if a test was skipped, or if somebody runs only some tests of the class. */
     @AfterAll
     void allBlocksHaveRun() {
-        if (!isSkipped()) {
+        if (started.containsAll(
+                AnnotationSupport.findAnnotatedMethods(getClass(), Testable.class, HierarchyTraversalMode.TOP_DOWN))) {
             page.assertAllBlocksUsed();
         }
     }
@@ -55,9 +65,5 @@ abstract class GuideWalkthrough {
 
     Machine on(String address) {
         return network.machine(address);
-    }
-
-    private boolean isSkipped() {
-        return network == null;
     }
 }
