@@ -30,7 +30,7 @@
         <pluginManagement>
             <plugins>
                 <!-- The next two plugins build a module for Spring Boot 3 from the sources of the module ${boot3.original}.
-                     A file in the module's own src replaces the original with the same path. See CONTRIBUTING.md. -->
+                     A file in the module's own src replaces the original with the same path. See testing/README.md. -->
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-antrun-plugin</artifactId>

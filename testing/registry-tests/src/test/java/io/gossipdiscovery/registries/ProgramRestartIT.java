@@ -7,9 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossipdiscovery.processes.ChildProcess;
 import io.gossipdiscovery.spring.node.GossipNode;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +18,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,10 +85,7 @@ class ProgramRestartIT {
 
     @Test
     void aRollingRestartFailsNoCall() throws Exception {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                        .anyMatch(it -> Files.isExecutable(Path.of(it, "python3"))),
-                "needs python3");
+        assumeTrue(ChildProcess.find("python3").isPresent(), "needs python3");
         assertThat(JAR).as("mvn package builds it").exists();
         try (ConfigurableApplicationContext caller = startCaller()) {
             GossipNode node = caller.getBean(GossipNode.class);

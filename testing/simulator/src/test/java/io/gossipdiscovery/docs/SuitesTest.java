@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 class SuitesTest {
     private static final Path ROOT = Path.of("../..");
     private static final Pattern TAG = Pattern.compile("@Tag\\(\"([^\"]*)\"\\)");
-    private static final Pattern SUITE = Pattern.compile("(?m)^\\| `(\\w+)` \\|.*`mvn verify -Psuites -Dgroups=\\1`");
+    private static final Pattern SUITE =
+            Pattern.compile("(?m)^\\| `(\\w+)` \\|.*`mvn verify (?:-Psuites )?-Dgroups=\\1`");
     private static final Pattern TEST_METHOD =
             Pattern.compile("(?m)^ +@(Test|ParameterizedTest|RandomSeeds|FuzzTest)\\b");
 
@@ -42,7 +43,11 @@ class SuitesTest {
                 .isNotEmpty()
                 .allSatisfy(suite -> assertThat(script)
                         .withFailMessage(".ci/run does not run the suite %s", suite)
-                        .containsPattern("(?m)_suites=\\(.*\\b" + suite + "\\b"));
+                        .containsPattern("(?m)^(timed|background|release)_suites=.*[( ]" + scriptName(suite) + "[ )]"));
+    }
+
+    private static String scriptName(String suite) {
+        return suite.equals("kubernetes") ? "kubernetes-all" : suite;
     }
 
     @Test
