@@ -13,6 +13,8 @@ def createdByApplications = [
 for (type in jApiClasses) {
     def old = type.oldClass.orElse(null)
     if (old == null) {
+        // A new type breaks nothing, but japicmp reports some that implement a generic interface.
+        type.compatibilityChanges.clear()
         continue
     }
 
