@@ -147,7 +147,7 @@ class GossipServiceRegistryTest {
                 .withMessageContaining("cart/cart-1 is not registered");
     }
 
-    /** Whatever the application or an operator does during the shutdown, the instance must not attract calls again. */
+    /** A draining instance must not become UP again through a change by the application or an operator. */
     @Test
     void noSequenceOfChangesUndoesTheDrain() {
         GossipRegistration other = new GossipRegistration(Instance.of("cart", "cart-2", "127.0.0.1", 8081));
