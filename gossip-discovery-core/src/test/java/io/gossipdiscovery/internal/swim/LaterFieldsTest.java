@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * This release plays the older node. The bytes are those of a later release, which has added fields
- * to an instance and to the records. They are written as docs/reference/wire-format.md describes
+ * to an instance and to the records. They are written as docs/internals/wire-format.md describes
  * them.
  */
 class LaterFieldsTest {

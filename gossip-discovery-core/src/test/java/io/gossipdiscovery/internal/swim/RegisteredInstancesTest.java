@@ -192,7 +192,7 @@ class RegisteredInstancesTest {
                 .orElseThrow();
     }
 
-    /** Writes the bytes as docs/reference/wire-format.md describes them, without any check. */
+    /** Writes the bytes as docs/internals/wire-format.md describes them, without any check. */
     private static Rumor metadata(List<String> labels, byte[]... instances) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.writeBytes(new byte[] {1, 1}); // the wire versions

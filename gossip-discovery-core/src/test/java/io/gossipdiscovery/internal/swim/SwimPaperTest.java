@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /**
  * The failure detector of the SWIM paper (Das, Gupta, Motivala 2002), one test for each sentence.
  * Section 3.1 describes the probe, and 4.3 the choice of its target. Where we deviate, the test
- * states what we do, and {@code docs/reference/protocol.md} explains why.
+ * states what we do, and {@code docs/internals/protocol.md} explains why.
  */
 class SwimPaperTest {
     private static final NodeId A = nodeId(2, 1);

@@ -17,7 +17,7 @@ import java.util.zip.CRC32C;
 
 /**
  * An invented release: our protocol with other wire versions, whose packets are rewritten as
- * docs/reference/wire-format.md describes them.
+ * docs/internals/wire-format.md describes them.
  *
  * @param hasAdditions whether it sends a new field in each message and rumor, a new rumor, and a
  *     new message in place of gossip

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * Constants of the wire format. Big-endian; lengths precede their data; {@code varint} is unsigned
- * LEB128. See {@code docs/reference/wire-format.md}. The numbers below are sizes in bytes. A
+ * LEB128. See {@code docs/internals/wire-format.md}. The numbers below are sizes in bytes. A
  * generation distinguishes the processes that have run at one address.
  *
  * <pre>

@@ -5,7 +5,7 @@ package io.gossipdiscovery.internal.swim.message;
  * Each packet states them, and so does the metadata of the node.
  *
  * <p>New fields, messages and rumors need no new version. See "How to change the format" in {@code
- * docs/reference/wire-format.md}.
+ * docs/internals/wire-format.md}.
  */
 public record WireVersions(int lowest, int highest) {
     /** The range of wire format versions that this release of the library supports. */

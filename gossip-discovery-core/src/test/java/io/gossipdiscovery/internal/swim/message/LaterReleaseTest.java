@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
-/** Bytes that a later release may send, written by hand from docs/reference/wire-format.md. */
+/** Bytes that a later release may send, written by hand from docs/internals/wire-format.md. */
 class LaterReleaseTest {
     private static final int MESSAGE_AT = 40;
     private static final String NEW_FIELD = "ff0203";

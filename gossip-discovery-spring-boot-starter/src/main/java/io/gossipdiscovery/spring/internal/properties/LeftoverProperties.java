@@ -26,6 +26,9 @@ public final class LeftoverProperties {
 
     private static final ConfigurationPropertyName METADATA = ConfigurationPropertyName.of(PREFIX + ".metadata");
 
+    /** The default scheme, and the hosts that are the default on one machine and that stop the start on several. */
+    private static final Set<String> NEED_NO_REPLACEMENT = Set.of("http", "localhost", "127.0.0.1");
+
     private final Binder binder;
     private final Set<ConfigurationPropertyName> names = new HashSet<>();
     private final List<String> found = new ArrayList<>();
@@ -90,7 +93,7 @@ public final class LeftoverProperties {
 
     private void value(String old, String replacement) {
         String value = valueOf(old);
-        boolean isDefault = value.equals("http")
+        boolean isDefault = NEED_NO_REPLACEMENT.contains(value)
                 || value.equalsIgnoreCase(valueOf("spring.application.name")) && replacement.equals("service-name");
         if (isSet(old) && !isDefault && !isSet(PREFIX + "." + replacement)) {
             found.add(old + " -> " + replacement);

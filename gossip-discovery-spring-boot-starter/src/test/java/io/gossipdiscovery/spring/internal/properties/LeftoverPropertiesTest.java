@@ -84,6 +84,14 @@ class LeftoverPropertiesTest {
         assertThat(LeftoverProperties.find(environment)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"eureka.instance.hostname, localhost", "spring.cloud.consul.discovery.hostname, 127.0.0.1"})
+    void aLoopbackHostIsNotNamedBecauseItsReplacementWouldStopTheStartOnSeveralMachines(String old, String host) {
+        environment.setProperty(old, host);
+
+        assertThat(LeftoverProperties.find(environment)).isEmpty();
+    }
+
     @Test
     void environmentVariablesCount() {
         environment
