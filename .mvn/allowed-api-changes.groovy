@@ -1,4 +1,4 @@
-// Takes the changes that docs/guide/upgrade.md allows out of the API comparison.
+// Takes the changes that docs/reference/starter.md allows out of the API comparison.
 // japicmp runs this script in the profile "release". ApiChecksIT tests it.
 
 import japicmp.model.JApiChangeStatus

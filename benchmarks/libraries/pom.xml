@@ -20,7 +20,7 @@
         <!-- Dependencies of the other libraries have conflicting versions. -->
         <enforcer.skip>true</enforcer.skip>
 
-        <!-- What to compare. See docs/reference/benchmarks.md. -->
+        <!-- What to compare. See docs/internals/benchmarks.md. -->
         <bench.libraries>gossip-discovery,hazelcast,jgroups,pekko,scalecube,serf</bench.libraries>
         <bench.nodes>10</bench.nodes>
         <bench>start,idle,change,event,leave,kill</bench>

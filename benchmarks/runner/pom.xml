@@ -17,7 +17,7 @@
 
     <properties>
         <automatic.module.name>io.gossipdiscovery.bench</automatic.module.name>
-        <!-- Names of benchmarks, separated by commas. See docs/reference/benchmarks.md. -->
+        <!-- Names of benchmarks, separated by commas. See docs/internals/benchmarks.md. -->
         <bench>all</bench>
         <!-- How often to repeat each measurement. If empty, each benchmark uses its usual number. -->
         <bench.repeat/>
@@ -61,7 +61,7 @@
     </dependencies>
 
     <profiles>
-        <!-- Runs the benchmarks, see docs/reference/benchmarks.md. -->
+        <!-- Runs the benchmarks, see docs/internals/benchmarks.md. -->
         <profile>
             <id>bench</id>
             <!-- Maven must build its jars first, too. -->

@@ -25,7 +25,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: agent
-          image: example/gossip:1    # the agent's image, see the guide "Deploy"
+          image: example/gossip:1    # the agent's image, see "Other languages and proxies" in the manual
           args:
             - agent
             - --bind=0.0.0.0

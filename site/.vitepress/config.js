@@ -2,19 +2,20 @@ import { defineConfig } from 'vitepress';
 import { githubMarkdown, githubAnchor } from './markdown.js';
 import { checkAnchors, copyJavadoc, copyPages, decisions, javadoc, link, repositoryUrl } from './pages.js';
 
-const guides = (...names) => names.map((name) => link(`docs/guide/${name}.md`));
-const references = (...names) => names.map((name) => link(`docs/reference/${name}.md`));
+const part = (text, folder, ...names) => ({ text, items: names.map((name) => link(`docs/${folder}/${name}.md`)) });
+
+const guide = part('Guide', 'guide', 'start', 'switch', 'calling-services', 'configure', 'production', 'kubernetes', 'operate', 'troubleshooting', 'how-it-works');
+const reference = part('Reference', 'reference', 'properties', 'monitoring', 'starter', 'benchmarks');
+const extensions = part('Extensions', 'extensions', 'calls', 'grpc', 'events', 'migration', 'other-languages', 'spring-boot-admin', 'plain-java');
+const internals = part('Internals', 'internals', 'protocol', 'wire-format', 'guarantees', 'benchmarks', 'glossary');
+internals.items.push(...['ARCHITECTURE.md', 'CONTRIBUTING.md', 'RELEASING.md'].map(link), { text: 'Decisions', collapsed: true, items: decisions.map(link) });
 
 const sidebar = [
-    { text: 'Begin', items: [{ text: 'Overview', link: '/' }, ...guides('start', 'kubernetes', 'migrate', 'how-it-works', 'glossary')] },
-    { text: 'Develop', items: guides('calling-services', 'calls', 'configure', 'test', 'events', 'grpc', 'plain-java') },
-    { text: 'Run', items: guides('deploy', 'release', 'secure', 'operate', 'command-line', 'troubleshooting', 'upgrade', 'other-languages') },
-    {
-        text: 'Reference',
-        items: references('properties', 'starter', 'monitoring', 'command-line', 'guarantees', 'limits', 'benchmarks', 'security', 'migration', 'bridge', 'protocol', 'wire-format'),
-    },
-    { text: 'Project', items: ['CHANGELOG', 'SECURITY', 'ARCHITECTURE', 'CONTRIBUTING', 'RELEASING'].map((name) => link(`${name}.md`)) },
-    { text: 'Decisions', collapsed: true, items: decisions.map(link) },
+    { items: [{ text: 'Overview', link: '/' }, link('CHANGELOG.md'), link('SECURITY.md')] },
+    guide,
+    reference,
+    extensions,
+    { ...internals, collapsed: true },
 ];
 
 export default defineConfig({
@@ -32,8 +33,7 @@ export default defineConfig({
     },
     themeConfig: {
         nav: [
-            { text: 'Guides', link: '/docs/guide/' },
-            { text: 'Properties', link: '/docs/reference/properties' },
+            ...[guide, reference, extensions, internals].map(({ text, items }) => ({ text, link: items[0].link })),
             { text: 'Javadoc', items: javadoc.map(({ name }) => ({ text: name, link: `/api/${name}/index.html`, target: '_self' })) },
         ],
         sidebar,

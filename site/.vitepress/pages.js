@@ -28,7 +28,8 @@ export function link(file) {
 
 /** Copies the pages and their images below this directory, where they can import Vue. Returns their new place. */
 export function copyPages(sidebar) {
-    const listed = sidebar.flatMap((group) => group.items).map((it) => `${it.link.slice(1)}.md`);
+    const filesOf = (entry) => entry.items?.flatMap(filesOf) ?? [`${entry.link.slice(1)}.md`];
+    const listed = sidebar.flatMap(filesOf);
     const missing = pages.filter((it) => !listed.includes(it) && !it.endsWith('README.md'));
     if (missing.length > 0) {
         throw new Error(`Add ${missing.join(', ')} to the sidebar in site/.vitepress/config.js`);

@@ -1,13 +1,13 @@
 # The name and all settings of gossip-discovery come from the files in docs/deploy.
 spring:
   main.banner-mode: "off"
-  # The timeouts of docs/guide/deploy.md. The application adds no retry, which would hide failed calls.
+  # The timeouts of docs/guide/calling-services.md. The application adds no retry, which would hide failed calls.
   http.clients:
     connect-timeout: 1s
     read-timeout: 5s
     imperative.factory: jdk # although Reactor Netty is there as a server
 
-management.endpoints.web.exposure.include: health,gossip
+management.endpoints.web.exposure.include: health,gossip,metrics
 management.endpoint.health:
   show-details: always
   probes.enabled: true

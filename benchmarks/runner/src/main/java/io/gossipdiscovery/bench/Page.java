@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import org.jfree.data.category.DefaultCategoryDataset;
 
 /**
- * Measures the marked tables of {@code docs/reference/benchmarks.md}, and replaces them all at
+ * Measures the marked tables of {@code docs/internals/benchmarks.md}, and replaces them all at
  * once. The comparison of the libraries must have run just before.
  */
 record Page(Path repository) {
@@ -80,7 +80,7 @@ record Page(Path repository) {
     }
 
     private void writeBlocks(Map<String, String> blocks) throws IOException {
-        Path page = repository.resolve("docs/reference/benchmarks.md");
+        Path page = repository.resolve("docs/internals/benchmarks.md");
         Files.writeString(page, replace(Files.readString(page), blocks));
     }
 

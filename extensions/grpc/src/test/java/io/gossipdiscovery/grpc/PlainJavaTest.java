@@ -19,7 +19,7 @@ class PlainJavaTest {
     @Test
     @Tag("slow")
     void theProgramOfTheGuideRunsWithoutSpring(@TempDir Path folder) throws Exception {
-        String guide = Files.readString(Path.of("../../docs/guide/grpc.md"));
+        String guide = Files.readString(Path.of("../../docs/extensions/grpc.md"));
         int start = guide.indexOf("import ", guide.indexOf("## Plain Java"));
         Path program = folder.resolve("Example.java");
         Files.writeString(program, guide.substring(start, guide.indexOf("```", start)));

@@ -12,10 +12,6 @@ import org.junit.jupiter.api.Test;
 @Tag("guides")
 class CallingServicesGuideIT extends GuideWalkthrough {
 
-    CallingServicesGuideIT() {
-        super("calling-services.md");
-    }
-
     @Test
     void eachClientReachesTheInstanceThatIsNoCanary() throws IOException {
         String endpoints = """

@@ -31,7 +31,7 @@ class CommandLineGuideIT extends GuideWalkthrough {
             """;
 
     CommandLineGuideIT() {
-        super("command-line.md", "mvn");
+        super("mvn");
     }
 
     /** Runs outside the namespaces, because Maven may have to download its plugin. */
@@ -41,7 +41,7 @@ class CommandLineGuideIT extends GuideWalkthrough {
         String release = changelog.replaceFirst("(?s).*?\n## (\\d\\S+).*", "$1");
         String script = "cd; mkdir .mvn\n"
                 + REPOSITORY.formatted(Build.property("settings.localRepository"), release, Network.GOSSIP_JAR)
-                + page.block("dependency:copy").text();
+                + guide.block("dependency:copy").text();
 
         ChildProcess.Result result = ChildProcess.run(
                 "", List.of("env", "HOME=" + network.directory(), "bash", "-e", "-O", "expand_aliases", "-c", script));
@@ -56,37 +56,13 @@ class CommandLineGuideIT extends GuideWalkthrough {
         startService(laptop, "shop", 8080);
         Server orders = startService(laptop, "orders", 8081);
 
-        laptop.check(page.block("gossip services"));
-        laptop.check(page.block("gossip reach"));
+        laptop.check(guide.block("gossip services"));
+        laptop.check(guide.block("gossip reach"));
 
         orders.kill();
-        laptop.checkOutput(page.block("explain orders"));
-        laptop.checkOutput(page.block("explain 127"));
+        laptop.checkOutput(guide.block("explain orders"));
+        laptop.checkOutput(guide.block("explain 127"));
         assertThat(laptop.attempt("gossip services").exitCode()).isOne();
-    }
-
-    @Test
-    void theCommandShowsWhoCallsWhat() throws IOException {
-        String endpoint = """
-                @RestController
-                record Calls(org.springframework.cloud.client.loadbalancer.LoadBalancerClient balancer) {
-                    @GetMapping("/call") String call() throws Exception { return balancer.execute("orders", it -> "called"); }
-                }
-                """;
-        ExampleCode.application("", endpoint)
-                .build(
-                        network,
-                        "shop.jar",
-                        Set.of(STARTER, Dependency.CALLS),
-                        "spring.application.name: shop",
-                        "gossip.discovery.load-balancer.enabled: true");
-        Machine laptop = on("10.0.0.1");
-        laptop.start("java -jar shop.jar");
-        startService(laptop, "orders", 8081);
-        laptop.awaitOutput("curl -fsS localhost:8080/call", "called");
-
-        laptop.check(page.block("gossip calls shop"));
-        laptop.check(page.block("--mermaid"));
     }
 
     @Test
@@ -95,7 +71,7 @@ class CommandLineGuideIT extends GuideWalkthrough {
         on("10.0.0.8").start("gossip agent --cluster shop --bind 10.0.0.8 --key-file cluster.key");
 
         eventually(() ->
-                assertThat(on("10.0.0.1").run(page.block("read-only.key"))).contains("10.0.0.8:7946"));
+                assertThat(on("10.0.0.1").run(guide.block("read-only.key"))).contains("10.0.0.8:7946"));
     }
 
     private static Server startService(Machine machine, String name, int port) {

@@ -11,10 +11,6 @@ import org.junit.jupiter.api.Test;
 @Tag("guides")
 class ConfigureGuideIT extends GuideWalkthrough {
 
-    ConfigureGuideIT() {
-        super("configure.md");
-    }
-
     @Test
     void otherMachinesSeeWhatTheApplicationRegisters() throws IOException {
         ExampleCode.application(text("SeedSource", "RegistrationCustomizer", "ServiceRegistry"), "")

@@ -12,10 +12,6 @@ import org.junit.jupiter.api.Test;
 @Tag("guides")
 class EventsGuideIT extends GuideWalkthrough {
 
-    EventsGuideIT() {
-        super("events.md");
-    }
-
     @Test
     void anEventAQueryAndARefreshReachBothInstances() throws IOException {
         ExampleCode.application("", text("PricesController", "StockConfiguration", "StockController"))
@@ -33,7 +29,7 @@ class EventsGuideIT extends GuideWalkthrough {
 
         laptop.awaitOutput("curl -fsS localhost:8080/stock/shoes", "[7,7]");
         laptop.run("curl -fsS -X POST localhost:8080/prices/shoes");
-        laptop.run(page.block("busrefresh"));
+        laptop.run(guide.block("busrefresh"));
 
         shops.forEach(it -> it.awaitOutput("New price for shoes").awaitOutput("Keys refreshed"));
     }

@@ -7,7 +7,7 @@ import static io.gossipdiscovery.guides.Dependency.STARTER;
 import static io.gossipdiscovery.guides.Network.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.network.GuidePage.Block;
+import io.gossipdiscovery.network.GuideBlocks.Block;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -38,16 +38,12 @@ class FromEurekaGuideIT extends GuideWalkthrough {
             spring.cloud.loadbalancer.retry.enabled: false
             """;
 
-    FromEurekaGuideIT() {
-        super("migrate.md");
-    }
-
     /** {@code FromEurekaTest} also takes the way back, and compares each step with Eureka alone. */
     @Test
     void noCallFailsOnTheWayFromEureka() {
-        admin().run(page.block("openssl rand"));
-        Block progress = page.block("only-eureka");
-        Block drain = page.block("OUT_OF_SERVICE");
+        admin().run(guide.block("openssl rand"));
+        Block progress = guide.block("only-eureka");
+        Block drain = guide.block("OUT_OF_SERVICE");
         Server eureka = startEureka();
         Server oldOrders = start("10.0.0.11", "orders", OLD);
         Server oldShop = start("10.0.0.10", "shop", OLD);
@@ -97,7 +93,7 @@ class FromEurekaGuideIT extends GuideWalkthrough {
             settings.add(CLIENT_SETTINGS);
         }
         if (dependencies.contains(STARTER)) {
-            settings.add(text("seeds:", "gossip,serviceregistry"));
+            settings.add(text("seeds:", "exposure"));
         }
         if (name.equals("shop")) {
             settings.add("calls: orders");
@@ -106,7 +102,7 @@ class FromEurekaGuideIT extends GuideWalkthrough {
     }
 
     private void awaitUpInGossip(String first, String second) {
-        eventually(() -> assertThat(admin().run(page.block("gossip services --")))
+        eventually(() -> assertThat(admin().run(guide.block("gossip services --")))
                 .containsPattern(first + ":8080 +up")
                 .containsPattern(second + ":8080 +up"));
     }

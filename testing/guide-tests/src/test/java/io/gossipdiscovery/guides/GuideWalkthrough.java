@@ -1,6 +1,6 @@
 package io.gossipdiscovery.guides;
 
-import io.gossipdiscovery.network.GuidePage;
+import io.gossipdiscovery.network.GuideBlocks;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.Set;
@@ -16,22 +16,21 @@ import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 
 /**
- * Follows one page of the guides. Each test gets a new network, and together the tests must run
+ * Follows one topic of the manual. Each test gets a new network, and together the tests must run
  * every block that names their class.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class GuideWalkthrough {
-    /** For the pages that refer to secure.md for the key. */
+    /** For the topics that only refer to the creation of the key. */
     static final String CREATE_KEY = "openssl rand -base64 32 > cluster.key";
 
-    final GuidePage page;
+    final GuideBlocks guide = new GuideBlocks(getClass());
     Network network;
 
     private final String[] programs;
     private final Set<Method> started = new HashSet<>();
 
-    GuideWalkthrough(String file, String... programs) {
-        this.page = new GuidePage(file, getClass());
+    GuideWalkthrough(String... programs) {
         this.programs = programs;
     }
 
@@ -54,13 +53,13 @@ abstract class GuideWalkthrough {
     void allBlocksHaveRun() {
         if (started.containsAll(
                 AnnotationSupport.findAnnotatedMethods(getClass(), Testable.class, HierarchyTraversalMode.TOP_DOWN))) {
-            page.assertAllBlocksUsed();
+            guide.assertAllBlocksUsed();
         }
     }
 
     /** Returns the texts of the blocks that contain these parts, one after the other. */
     String text(String... parts) {
-        return Stream.of(parts).map(it -> page.block(it).text()).collect(Collectors.joining());
+        return Stream.of(parts).map(it -> guide.block(it).text()).collect(Collectors.joining());
     }
 
     Machine on(String address) {

@@ -3,7 +3,7 @@ package io.gossipdiscovery.guides;
 import static io.gossipdiscovery.guides.Network.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.network.GuidePage.Block;
+import io.gossipdiscovery.network.GuideBlocks.Block;
 import io.gossipdiscovery.network.Namespace;
 import io.gossipdiscovery.processes.ChildProcess;
 import java.util.ArrayList;

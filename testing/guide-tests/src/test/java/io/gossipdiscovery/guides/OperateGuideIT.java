@@ -12,10 +12,6 @@ import org.junit.jupiter.api.Test;
 @Tag("guides")
 class OperateGuideIT extends GuideWalkthrough {
 
-    OperateGuideIT() {
-        super("operate.md");
-    }
-
     @Test
     void aPasswordOpensThePageOfAResourceServerAndNothingElse() throws IOException {
         checkPassword("servlet", "SecurityFilterChain");
@@ -56,13 +52,12 @@ class OperateGuideIT extends GuideWalkthrough {
         machine.startApplication("orders", Set.of(STARTER), text("exposure"));
         machine.start("gossip agent --dns 8600");
 
-        machine.check(page.block("gossip/services/orders"));
-        machine.check(page.block("health/gossip"));
-        machine.check(page.block("calls=true"));
+        machine.check(guide.block("gossip/services/orders"));
+        machine.check(guide.block("health/gossip"));
 
-        machine.run(page.block("OUT_OF_SERVICE"));
+        machine.run(guide.block("OUT_OF_SERVICE"));
         machine.awaitOutput(text("gossip/services/orders"), "NOT_CALLABLE");
-        machine.run(page.block("CANCEL_OVERRIDE"));
-        machine.check(page.block("gossip/services/orders"));
+        machine.run(guide.block("CANCEL_OVERRIDE"));
+        machine.check(guide.block("gossip/services/orders"));
     }
 }

@@ -4,7 +4,7 @@ import static io.gossipdiscovery.guides.Dependency.STARTER;
 import static io.gossipdiscovery.guides.Network.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.network.GuidePage.Block;
+import io.gossipdiscovery.network.GuideBlocks.Block;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +33,7 @@ class OtherLanguagesGuideIT extends GuideWalkthrough {
             """;
 
     OtherLanguagesGuideIT() {
-        super("other-languages.md", "python3", "dig", "traefik", "haproxy", "nginx", "prometheus");
+        super("python3", "dig", "traefik", "haproxy", "nginx", "prometheus");
     }
 
     @Test
@@ -45,7 +45,7 @@ class OtherLanguagesGuideIT extends GuideWalkthrough {
         Server shop = laptop.startApplication("shop", Set.of(STARTER), "calls: orders");
 
         shop.awaitAnswersFrom(GREETING);
-        laptop.check(page.block("localhost:8000/shop"));
+        laptop.check(guide.block("localhost:8000/shop"));
     }
 
     @Test
@@ -53,19 +53,19 @@ class OtherLanguagesGuideIT extends GuideWalkthrough {
         Machine laptop = on("10.0.0.1");
         startProgramAndAgent(laptop);
         laptop.start("python3 -m http.server 5432 --bind 127.0.0.1");
-        laptop.start(page.block("gossip agent --dns"));
-        laptop.check(page.block("localhost:8500/v1"));
-        laptop.check(page.block("dig @"));
+        laptop.start(guide.block("gossip agent --dns"));
+        laptop.check(guide.block("localhost:8500/v1"));
+        laptop.check(guide.block("dig @"));
         laptop.run("gossip wait db");
 
-        network.write("traefik.yaml", page.block("consulCatalog").text());
-        network.write("haproxy.cfg", page.block("server-template").text());
-        network.write("nginx.conf", NGINX.formatted(page.block("proxy_pass").text()));
-        network.write("prometheus.yml", page.block("scrape_configs").text());
+        network.write("traefik.yaml", guide.block("consulCatalog").text());
+        network.write("haproxy.cfg", guide.block("server-template").text());
+        network.write("nginx.conf", NGINX.formatted(guide.block("proxy_pass").text()));
+        network.write("prometheus.yml", guide.block("scrape_configs").text());
         laptop.start("prometheus --config.file prometheus.yml --storage.tsdb.path metrics");
         for (String command : List.of("traefik", "haproxy -f haproxy.cfg", "nginx -p . -e stderr -c nginx.conf")) {
             Server proxy = laptop.start(command);
-            laptop.check(page.block("Host: orders"));
+            laptop.check(guide.block("Host: orders"));
             proxy.kill();
         }
         eventually(() -> assertThat(laptop.run("curl -fsS localhost:9090/api/v1/targets"))
@@ -79,11 +79,11 @@ class OtherLanguagesGuideIT extends GuideWalkthrough {
         laptop.run("mkfifo stop; mkdir stops stays");
         network.write("stops/orders.py", program().replace(GREETING, "stops"));
         network.write("stays/orders.py", withOtherPorts(program().replace(GREETING, "stays")));
-        String start = page.block("--service orders").text();
+        String start = guide.block("--service orders").text();
         Server terminal = laptop.start("cd stops\n"
                 + start
                 + "read < ../stop\n"
-                + page.block("wait $agent").text()
+                + guide.block("wait $agent").text()
                 + "wait $program || echo \"The program ended with $?\"");
         laptop.start("cd stays\n" + withOtherPorts(start) + "wait");
         // Without retries, each call that reaches a stopped program fails.
@@ -102,19 +102,19 @@ class OtherLanguagesGuideIT extends GuideWalkthrough {
     void aClientWithATokenFindsAProgramOnAnotherMachine() {
         Machine client = on("10.0.0.12");
         client.run(CREATE_KEY);
-        String token = client.run(page.block("export TOKEN").text() + "printenv TOKEN");
+        String token = client.run(guide.block("export TOKEN").text() + "printenv TOKEN");
         for (Machine bridge : List.of(on("10.0.0.8"), on("10.0.0.9"))) {
             bridge.allowOnly("udp dport 7946", "tcp dport { 7946, 8500 }");
-            bridge.start(page.block("--token-file"));
+            bridge.start(guide.block("--token-file"));
         }
 
         Machine provider = on("10.0.0.11");
         provider.allowOnly("udp dport 7946", "tcp dport { 7946, 8000 }");
         network.write("orders.py", program().replace("\"127.0.0.1\"", "\"0.0.0.0\""));
         provider.start("python3 orders.py");
-        provider.start(page.block("--health /\n"));
+        provider.start(guide.block("--health /\n"));
 
-        Block lookup = page.block("X-Consul-Token");
+        Block lookup = guide.block("X-Consul-Token");
         for (String bridge : List.of("10.0.0.8", "10.0.0.9")) {
             String script = "TOKEN=" + token + "\n" + lookup.text().replace("10.0.0.8", bridge);
             client.check(new Block(script, lookup.sample()));
@@ -126,12 +126,12 @@ class OtherLanguagesGuideIT extends GuideWalkthrough {
 
     private void startProgramAndAgent(Machine machine) {
         network.write("orders.py", program());
-        Block start = page.block("--service orders");
+        Block start = guide.block("--service orders");
         machine.start(new Block(start.text() + "wait", start.sample()));
     }
 
     private String program() {
-        return page.block("import json").text();
+        return guide.block("import json").text();
     }
 
     private static String withOtherPorts(String text) {

@@ -3,7 +3,6 @@ package io.gossipdiscovery.guides;
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 import static io.gossipdiscovery.guides.Network.eventually;
 
-import io.gossipdiscovery.network.GuidePage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -13,10 +12,6 @@ import org.junit.jupiter.api.Test;
 @Tag("release")
 @Tag("guides")
 class PlainJavaGuideIT extends GuideWalkthrough {
-
-    PlainJavaGuideIT() {
-        super("plain-java.md");
-    }
 
     @Test
     void aProgramMadeOfAllBlocksJoinsASpringApplication() throws IOException {
@@ -28,25 +23,22 @@ class PlainJavaGuideIT extends GuideWalkthrough {
                         text("import static"),
                         text(running.toArray(String[]::new)) + untilStopped + text("node.drain", "NodeReader"))
                 .build(network, "cart.jar", Set.of(STARTER));
-        String settings = new GuidePage("configure.md", ConfigureGuideIT.class)
-                .block("cluster: shop")
-                .text();
         on("10.0.0.8").run(CREATE_KEY);
         Machine second = on("10.0.0.9");
         Server orders = on("10.0.0.8")
                 .startApplication(
                         "orders",
                         Set.of(STARTER),
-                        settings,
+                        text("cluster: shop"),
                         "calls: orders",
                         "logging.level.io.gossipdiscovery.internal.node.Node: debug");
         orders.awaitAnswersFrom("http://10.0.0.8");
 
         Server cart = second.start("java -jar cart.jar");
-        eventually(() -> running.forEach(it -> page.block(it).assertSampleIsIn(cart.output())));
+        eventually(() -> running.forEach(it -> guide.block(it).assertSampleIsIn(cart.output())));
 
         second.run("echo > stop");
         orders.awaitOutput("cart at 10.0.0.9:8080 left");
-        eventually(() -> page.block("NodeReader").assertSampleIsIn(cart.output()));
+        eventually(() -> guide.block("NodeReader").assertSampleIsIn(cart.output()));
     }
 }

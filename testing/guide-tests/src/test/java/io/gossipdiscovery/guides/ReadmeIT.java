@@ -10,10 +10,6 @@ import org.junit.jupiter.api.Test;
 @Tag("guides")
 class ReadmeIT extends GuideWalkthrough {
 
-    ReadmeIT() {
-        super("../../README.md");
-    }
-
     @Test
     void twoInstancesFindAndCallEachOther() throws IOException {
         ExampleCode.file(text("class OrdersApplication"))

@@ -27,13 +27,14 @@ class RegionsGuideIT extends GuideWalkthrough {
     /** A caller pauses for 40 ms after each call, so these calls take more than two minutes. */
     private static final int CALLS_DURING_THE_CUT = 3000;
 
+    private static final String SEEDS = "10.1.0.1,10.1.0.2,10.2.0.1,10.2.0.2";
     private static final String DEATH = "declared dead";
 
     private Region eu;
     private Region us;
 
     RegionsGuideIT() {
-        super("deploy.md", "wirefilter", "dpipe", "vde_plug");
+        super("wirefilter", "dpipe", "vde_plug");
     }
 
     @Test
@@ -96,7 +97,7 @@ class RegionsGuideIT extends GuideWalkthrough {
     }
 
     private void buildApplications() throws IOException {
-        String settings = text("zone-preference", "read-timeout");
+        String settings = text("cluster: shop", "zone-preference", "read-timeout");
         ApplicationJar.write(
                 network.directory().resolve("orders.jar"),
                 "orders",
@@ -155,7 +156,7 @@ class RegionsGuideIT extends GuideWalkthrough {
         }
 
         Server start(int number, String application) {
-            String environment = "REGION=%s GOSSIP_DISCOVERY_SECURITY_KEYFILE=cluster.key".formatted(name);
+            String environment = "GOSSIP_DISCOVERY_ZONE=%s GOSSIP_DISCOVERY_SEEDS=%s".formatted(name, SEEDS);
             return on(prefix + number).start("%s java -jar %s.jar".formatted(environment, application));
         }
 

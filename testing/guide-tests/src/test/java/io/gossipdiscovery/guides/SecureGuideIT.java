@@ -13,27 +13,22 @@ import org.junit.jupiter.api.Test;
 @Tag("guides")
 class SecureGuideIT extends GuideWalkthrough {
 
-    SecureGuideIT() {
-        super("secure.md");
-    }
-
     @Test
     void noCallFailsWhileTheKeyChangesAndTlsIsIntroduced() {
         Machine admin = on("10.0.0.1");
-        admin.run(page.block("chmod"));
-        admin.run(page.block("openssl req"));
-        String cluster = page.block("security.key-file").text();
+        admin.run(guide.block("chmod"));
+        admin.run(guide.block("openssl req"));
+        String cluster = text("security.key-file", "show-details");
         Server orders = on("10.0.0.9").startApplication("orders", Set.of(STARTER), cluster);
         Server shop = on("10.0.0.8")
                 .startApplication(
                         "shop",
                         Set.of(STARTER),
                         cluster,
-                        page.block("truststore").text(),
+                        guide.block("truststore").text(),
                         "calls: orders");
         shop.awaitAnswersFrom("http://10.0.0.9");
-        admin.check(page.block("actuator/health"));
-        assertThat(admin.run(page.block("gossip services"))).contains("orders", "shop");
+        assertThat(admin.run(guide.block("gossip services"))).contains("orders", "shop");
 
         changeKey(admin);
 
@@ -43,7 +38,7 @@ class SecureGuideIT extends GuideWalkthrough {
                         "orders",
                         Set.of(STARTER),
                         cluster,
-                        page.block("server.ssl").text());
+                        guide.block("server.ssl").text());
         shop.awaitAnswersFrom("http://10.0.0.9", "https://10.0.0.10");
         orders.stop();
         shop.awaitAnswersFrom("https://10.0.0.10");
@@ -52,13 +47,16 @@ class SecureGuideIT extends GuideWalkthrough {
 
     private void changeKey(Machine admin) {
         String members = "gossip members --cluster shop --seed 10.0.0.8 --key-file ";
-        String health = page.block("actuator/health").text();
-        admin.check(page.block("both.key"));
+        String health = guide.block("actuator/health").text();
+        admin.check(guide.block("both.key"));
         for (String keys : List.of("old.key new.key", "new.key old.key", "new.key")) {
             String keysBefore = admin.run(health).split("membersWithoutLastKey")[0];
-            admin.run(page.block("cat " + keys + " > cluster.key"));
+            admin.run(guide.block("cat " + keys + " > cluster.key"));
             eventually(() ->
                     assertThat(admin.run(health)).doesNotStartWith(keysBefore).endsWith("[]}"));
+            if (keys.contains("old.key")) {
+                admin.run(guide.block("actuator/health"));
+            }
         }
         admin.run(members + "read-only.key");
         assertThat(admin.attempt(members + "old.key").exitCode()).isNotZero();

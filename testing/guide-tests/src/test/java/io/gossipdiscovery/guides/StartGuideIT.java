@@ -11,10 +11,6 @@ import org.junit.jupiter.api.Test;
 @Tag("guides")
 class StartGuideIT extends GuideWalkthrough {
 
-    StartGuideIT() {
-        super("start.md");
-    }
-
     @Test
     void theShopCallsOrdersAndSurvivesAKill() throws IOException {
         ExampleCode.file(text("class OrdersApplication"))
@@ -26,10 +22,10 @@ class StartGuideIT extends GuideWalkthrough {
         laptop.awaitOutput(
                 "curl -fsS localhost:8080/actuator/gossip/services/orders | jq -c '[.instances[].state]'",
                 "[\"UP\",\"UP\"]");
-        laptop.run(page.block("curl"));
+        laptop.run(guide.block("curl"));
 
         servers.get(0).kill();
         servers.get(2).awaitOutput("orders at 127.0.0.1:8081 was declared dead");
-        laptop.run(page.block("curl"));
+        laptop.run(guide.block("curl"));
     }
 }

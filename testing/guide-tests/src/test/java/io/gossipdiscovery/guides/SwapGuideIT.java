@@ -10,14 +10,10 @@ import org.junit.jupiter.api.Test;
 @Tag("guides")
 class SwapGuideIT extends GuideWalkthrough {
 
-    SwapGuideIT() {
-        super("migrate.md");
-    }
-
     @Test
     void swappedApplicationsFindEachOtherAndNameALeftover() {
-        on("10.0.0.1").run(page.block("openssl rand"));
-        String gossip = page.block("seeds:").text();
+        on("10.0.0.1").run(guide.block("openssl rand"));
+        String gossip = guide.block("seeds:").text();
 
         Server shop = on("10.0.0.10").startApplication("shop", Set.of(STARTER), gossip, "calls: orders");
         Server orders = on("10.0.0.9")

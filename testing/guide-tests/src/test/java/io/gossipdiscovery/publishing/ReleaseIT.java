@@ -222,7 +222,7 @@ class ReleaseIT {
     void theJavadocShowsOnlyTheApiAndTheSourcesShowAll() throws IOException {
         assertThat(entries(file(CORE, "-javadoc.jar")))
                 .contains("index.html", "io/gossipdiscovery/GossipDiscovery.html");
-        assertThat(entries(file(CLI, "-javadoc.jar"))).contains("command-line.md");
+        assertThat(entries(file(CLI, "-javadoc.jar"))).contains("operate.md");
         for (String artifact : WITH_JARS) {
             assertThat(entries(file(artifact, "-javadoc.jar"))).noneMatch(name -> name.contains("/internal/"));
         }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.gossipdiscovery.network.GuidePage;
+import io.gossipdiscovery.network.GuideBlocks;
 import io.gossipdiscovery.processes.Build;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Builds the same applications with Eureka's client, and with the dependencies that the guide puts
- * in its place. It compares what Spring makes of them, also with gossip switched off.
+ * Builds the same applications with the client of Eureka or Consul, and with the dependencies that the
+ * guide puts in its place. It compares what Spring makes of them, also with gossip switched off.
  */
 @ExtendWith(Release.Shared.class)
 @Execution(ExecutionMode.SAME_THREAD)
@@ -50,6 +50,8 @@ class SwapIT {
             "gained configuration .*NettyAutoConfiguration",
             // The starter brings its own cache.
             "lost configuration .*LoadBalancerCacheAutoConfiguration.*");
+
+    private static final GuideBlocks GUIDE = new GuideBlocks(SwapIT.class);
 
     private static Path projects;
     private static HttpServer echo;
@@ -82,6 +84,15 @@ class SwapIT {
             this.artifacts = artifacts;
             this.code = code;
         }
+
+        /** Spring Boot 4 has a separate starter for each HTTP client. */
+        String clientOfBoot4() {
+            return switch (this) {
+                case MVC -> dependencies("spring-boot-starter-restclient");
+                case WEBFLUX -> dependencies("spring-boot-starter-webclient");
+                default -> "";
+            };
+        }
     }
 
     static Stream<Arguments> applications() {
@@ -91,25 +102,39 @@ class SwapIT {
     @BeforeAll
     static void build(Release release) throws IOException {
         projects = release.workspace.folder.resolve("swap");
-        String recipe = new GuidePage("migrate.md", SwapIT.class)
-                .block("httpclient5")
+        String starter = GUIDE.block("gossip-discovery-spring-boot-starter")
                 .text()
                 .replaceFirst("<version>.*<", "<version>" + Release.VERSION + "<");
-        StringBuilder modules = new StringBuilder();
+        String recipe = starter + GUIDE.block("httpclient5").text();
         for (int boot : BOOT.keySet()) {
             for (Kind kind : Kind.values()) {
-                write(release, kind, boot, "before", dependencies("spring-cloud-starter-netflix-eureka-client"));
+                String client = boot == 3 ? "" : kind.clientOfBoot4();
+                write(
+                        release,
+                        kind,
+                        boot,
+                        "before",
+                        client + dependencies("spring-cloud-starter-netflix-eureka-client"));
                 write(
                         release,
                         kind,
                         boot,
                         "after",
-                        boot == 3 ? recipe.replace("spring-boot-starter", "spring-boot3-starter") : recipe);
-                Stream.of("before", "after")
-                        .forEach(it -> modules.append(
-                                "<module>" + project(kind, boot, it).getFileName() + "</module>"));
+                        client + (boot == 3 ? recipe.replace("spring-boot-starter", "spring-boot3-starter") : recipe));
             }
         }
+        // These two declare no HTTP client, because Consul's starter brings one.
+        write(release, Kind.MVC, 4, "with-consul", dependencies("spring-cloud-starter-consul-discovery"));
+        write(
+                release,
+                Kind.MVC,
+                4,
+                "without-consul",
+                starter + GUIDE.block("validation").text());
+        String modules = Stream.of(projects.toFile().list())
+                .sorted()
+                .map(it -> "<module>" + it + "</module>")
+                .collect(Collectors.joining());
         Workspace.write(
                 projects.resolve("pom.xml"),
                 "<project><modelVersion>4.0.0</modelVersion><groupId>com.example</groupId><artifactId>all</artifactId><version>1</version><packaging>pom</packaging><modules>"
@@ -153,16 +178,28 @@ class SwapIT {
     }
 
     @Test
+    void anApplicationFromConsulKeepsItsValidationAndItsHttpClient() throws Exception {
+        List<String> before = facts(
+                project(Kind.MVC, 4, "with-consul"),
+                "--spring.cloud.consul.discovery.register=false",
+                "--spring.cloud.consul.discovery.catalog-services-watch.enabled=false");
+        List<String> after = facts(
+                project(Kind.MVC, 4, "without-consul"), "--gossip.discovery.bind.port=0", "--gossip.discovery.seeds=");
+
+        assertThat(before)
+                .anyMatch(it -> it.endsWith(".ValidationAutoConfiguration"))
+                .anyMatch(it -> it.startsWith("sent "));
+        assertThat(differences(before, after)).isEmpty();
+    }
+
+    @Test
     void theTrainingRunOfTheGuideNeedsNoKeyFile(Release release) throws IOException {
         Path image = Files.createDirectory(projects.resolve("image"));
         Files.copy(project(Kind.MVC, 4, "after").resolve("target/application.jar"), image.resolve("app.jar"));
         Files.writeString(
                 image.resolve("application.yaml"),
-                new GuidePage("migrate.md", SwapIT.class).block("key-file").text()
-                        + "spring.application.name: shop\necho: none\n");
-        String commands = new GuidePage("deploy.md", SwapIT.class)
-                .block("ArchiveClassesAtExit")
-                .text();
+                GUIDE.block("key-file").text() + "spring.application.name: shop\necho: none\n");
+        String commands = GUIDE.block("ArchiveClassesAtExit").text();
 
         release.workspace.shell(image, commands).assertSuccess();
 
@@ -177,7 +214,7 @@ class SwapIT {
         return Stream.concat(
                         before.stream().filter(it -> !after.contains(it)).map(it -> "lost " + it),
                         after.stream().filter(it -> !before.contains(it)).map(it -> "gained " + it))
-                .filter(it -> !it.matches("(?i)\\w+ (configuration|endpoint) .*(eureka|gossip).*"))
+                .filter(it -> !it.matches("(?i)\\w+ (configuration|endpoint) .*(eureka|consul|gossip).*"))
                 .filter(it -> ACCEPTED.stream().noneMatch(it::matches))
                 .toList();
     }
@@ -234,11 +271,6 @@ class SwapIT {
     }
 
     private static void write(Release release, Kind kind, int boot, String time, String registry) throws IOException {
-        String clients = boot == 3
-                ? ""
-                : kind == Kind.MVC
-                        ? " spring-boot-starter-restclient"
-                        : kind == Kind.WEBFLUX ? " spring-boot-starter-webclient" : "";
         Path project = project(kind, boot, time);
         release.writePom(project, BOOT.get(boot), """
                 <dependencyManagement><dependencies><dependency>
@@ -247,7 +279,7 @@ class SwapIT {
                 </dependency></dependencies></dependencyManagement>
                 <dependencies>%s%s</dependencies>
                 """.formatted(
-                CLOUD.get(boot), dependencies("spring-boot-starter-actuator " + kind.artifacts + clients), registry));
+                        CLOUD.get(boot), dependencies("spring-boot-starter-actuator " + kind.artifacts), registry));
         Path sources = project.resolve("src/main/java/example");
         Workspace.write(
                 sources.resolve("Swapped.java"), Files.readString(Path.of("src/test/resources/example/Swapped.java")));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jayway.jsonpath.JsonPath;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.network.GuideBlocks;
 import io.gossipdiscovery.spring.internal.node.ConfigMapping;
 import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import java.io.IOException;
@@ -16,8 +17,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,10 +36,6 @@ import org.springframework.mock.env.MockEnvironment;
  */
 @Tag("integration")
 class GuidePropertiesTest {
-    private static final Path ROOT = Path.of("../..");
-    private static final Pattern BLOCK =
-            Pattern.compile("(?s)<!-- test: [^\n]*GuidePropertiesTest[^\n]*\n```yaml\n(.*?)```");
-
     /** The guides use a comment to mark a line that applies to only one version of Spring Boot. */
     private static final String LINE_FOR_OTHER_VERSION =
             "(?m)^.*#.*Spring Boot " + (BootLine.IS_BOOT_3 ? 4 : 3) + ".*$";
@@ -63,17 +58,11 @@ class GuidePropertiesTest {
         }
     }
 
-    static List<String> blocks() throws IOException {
-        StringBuilder pages = new StringBuilder(Files.readString(ROOT.resolve("README.md")));
-        try (Stream<Path> guides = Files.list(ROOT.resolve("docs/guide"))) {
-            for (Path guide : guides.sorted().toList()) {
-                pages.append(Files.readString(guide));
-            }
-        }
-        return BLOCK.matcher(pages)
-                .results()
-                .map(it -> it.group(1).replaceAll(LINE_FOR_OTHER_VERSION, ""))
-                .toList();
+    static List<String> blocks() {
+        return new GuideBlocks(GuidePropertiesTest.class)
+                .all().stream()
+                        .map(it -> it.text().replaceAll(LINE_FOR_OTHER_VERSION, ""))
+                        .toList();
     }
 
     @ParameterizedTest

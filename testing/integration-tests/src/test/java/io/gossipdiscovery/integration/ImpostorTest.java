@@ -22,7 +22,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /**
- * Tests the recipe of {@code docs/guide/secure.md} with each HTTP client: host name verification
+ * Tests the recipe of {@code SECURITY.md} with each HTTP client: host name verification
  * and a filter keep calls away from a member that registers another service.
  */
 @TestInstance(Lifecycle.PER_CLASS)

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.jayway.jsonpath.JsonPath;
+import io.gossipdiscovery.network.GuideBlocks;
 import io.gossipdiscovery.processes.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,12 +85,10 @@ class PrometheusIT {
     }
 
     private void start(Path program, String applicationPort) throws IOException {
-        String job = Files.readString(Path.of("../../docs/guide/operate.md"))
-                .split("PrometheusIT -->\n```yaml")[1]
-                .split("```")[0];
+        String job = new GuideBlocks(getClass()).block("scrape_configs").text();
         Files.writeString(
                 directory.resolve("prometheus.yml"),
-                "global: {scrape_interval: 2s}"
+                "global: {scrape_interval: 2s}\n"
                         + job.replace("gateway.internal:8080", "127.0.0.1:" + applicationPort)
                                 .replace("15s", "1s"));
         Path log = directory.resolve("log");

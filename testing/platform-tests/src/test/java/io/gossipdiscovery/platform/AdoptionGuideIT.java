@@ -3,7 +3,7 @@ package io.gossipdiscovery.platform;
 import static io.gossipdiscovery.platform.shop.Route.NEW_CONNECTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.network.GuidePage;
+import io.gossipdiscovery.network.GuideBlocks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,18 +15,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Follows kubernetes.md under load, with checkout and stock. The storefront calls checkout with a
- * load-balanced client throughout, so it is also a caller that has adopted gossip first.
+ * Follows kubernetes.md under load, with checkout and stock, which get the starter alone. The storefront calls
+ * checkout throughout, so it needs the fallback of the calls module while checkout has no gossip.
  */
 @ExtendWith(KubernetesExtension.class)
 @StorefrontWithCalls
 @Tag("release")
 @Tag("kubernetes")
 class AdoptionGuideIT {
-    private static final String WITH_STARTER =
-            "images: [{name: example/without-gossip, newName: example/with-calls}]\n";
+    private static final String WITH_STARTER = "images: [{name: example/without-gossip, newName: example/checkout}]\n";
 
-    private final GuidePage page = new GuidePage("kubernetes.md", AdoptionGuideIT.class);
+    private final GuideBlocks guide = new GuideBlocks(AdoptionGuideIT.class);
 
     @TempDir
     Path manifests;
@@ -42,16 +41,15 @@ class AdoptionGuideIT {
         traffic.awaitServedBy(stock);
         assertThat(namespace.stateOf("checkout", storefront)).isEqualTo("FALLBACK");
 
-        stock = apply(shop, page.block("components").text() + WITH_STARTER);
+        stock = apply(shop, guide.block("components").text() + WITH_STARTER);
         traffic.awaitServedBy(stock);
         assertThat(namespace.stateOf("checkout", storefront)).isEqualTo("CALLABLE");
 
         String checkout = setVariable(namespace, "UPSTREAM_BALANCED=true");
         traffic.awaitServedBy(stock);
-        assertThat(namespace.get(checkout, "/actuator/gossip/services/stock"))
-                .as("the statistics of the load balancer")
-                .contains("\"calls\":[{");
-
+        assertThat(namespace.get(checkout, "/actuator/metrics/gossip.callable.instances"))
+                .as("the services that checkout calls by gossip")
+                .contains("stock");
         namespace.assertNoWarnings(List.of(checkout));
         namespace.assertNoWarnings(stock);
 
@@ -65,13 +63,13 @@ class AdoptionGuideIT {
                         .list())
                 .isEmpty();
         namespace.kubectl("delete", "--kustomize", manifests.toString());
-        page.assertAllBlocksUsed();
+        guide.assertAllBlocksUsed();
     }
 
     /** Rolls out the kustomization with these further lines, and returns the pods of stock. */
     private List<String> apply(Shop shop, String lines) throws IOException {
         Files.writeString(manifests.resolve("kustomization.yaml"), "resources: [existing.yaml]\n" + lines);
-        shop.cluster().shell(manifests, page.block("--kustomize").text());
+        shop.cluster().shell(manifests, guide.block("--kustomize").text());
         shop.namespace().awaitReady("app=checkout", 1);
         return shop.namespace().awaitReady("app=stock", 2);
     }

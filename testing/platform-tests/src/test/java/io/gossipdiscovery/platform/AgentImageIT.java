@@ -3,7 +3,7 @@ package io.gossipdiscovery.platform;
 import static io.gossipdiscovery.platform.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.network.GuidePage;
+import io.gossipdiscovery.network.GuideBlocks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ class AgentImageIT {
         shop.cluster().script().run("load", archive);
         shop.awaitOrders();
         String storefront = shop.awaitStorefront();
-        GuidePage.Block reach = new GuidePage("kubernetes.md", AgentImageIT.class).block("command-line.yaml");
+        GuideBlocks.Block reach = new GuideBlocks(AgentImageIT.class).block("command-line.yaml");
         reach.assertSampleIsIn(shop.cluster().shell(Namespace.MANIFESTS, reach.text()));
 
         Files.writeString(directory.resolve("tokens"), TOKEN + "\n");
@@ -39,9 +39,7 @@ class AgentImageIT {
         shop.cluster()
                 .shell(
                         directory,
-                        new GuidePage("deploy.md", AgentImageIT.class)
-                                .block("bridge.yaml")
-                                .text());
+                        new GuideBlocks(AgentImageIT.class).block("bridge.yaml").text());
         namespace.awaitReady("app=shop-bridge", 2);
 
         String[] addresses = namespace

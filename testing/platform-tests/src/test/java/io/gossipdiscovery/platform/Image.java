@@ -1,7 +1,7 @@
 package io.gossipdiscovery.platform;
 
 import io.gossipdiscovery.calls.internal.balancer.Outcome;
-import io.gossipdiscovery.network.GuidePage;
+import io.gossipdiscovery.network.GuideBlocks;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.Path;
@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** The archive with the image of the test application. It is built once for all tests. */
 final class Image {
-    /** Adds the module for calls and the fallback, as kubernetes.md does. The other images run the starter alone. */
+    /** Adds the module for calls and the fallback, as calls.md does. The other images run the starter alone. */
     static final String WITH_CALLS = "example/with-calls:1";
 
     private static final CompletableFuture<String> ARCHIVE = CompletableFuture.supplyAsync(Image::build);
@@ -29,9 +29,7 @@ final class Image {
                         System.getProperty("java.home"),
                         target.resolve("shop.jar").toString(),
                         Path.of(URI.create(calls.toString())).toString(),
-                        new GuidePage("kubernetes.md", Image.class)
-                                .block("fallback")
-                                .text());
+                        new GuideBlocks(Image.class).block("fallback").text());
         return target.resolve("images.tar").toString();
     }
 }

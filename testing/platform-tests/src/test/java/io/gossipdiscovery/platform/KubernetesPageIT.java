@@ -2,7 +2,7 @@ package io.gossipdiscovery.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.network.GuidePage;
+import io.gossipdiscovery.network.GuideBlocks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
 
 /** Runs the blocks of kubernetes.md that change nothing in the cluster. */
 @ExtendWith(KubernetesExtension.class)
@@ -24,7 +23,7 @@ class KubernetesPageIT {
     private static final String DEPLOYMENT =
             "{apiVersion: apps/v1, kind: Deployment, metadata: {name: orders}, spec: {template: {spec: {containers: [{name: orders}]}}}}";
 
-    private final GuidePage page = new GuidePage("kubernetes.md", KubernetesPageIT.class);
+    private final GuideBlocks guide = new GuideBlocks(KubernetesPageIT.class);
 
     @TempDir
     Path directory;
@@ -35,20 +34,17 @@ class KubernetesPageIT {
         write("orders.yaml", DEPLOYMENT);
         write(
                 "kustomization.yaml",
-                "resources: [orders.yaml]\n" + page.block("components").text());
+                "resources: [orders.yaml]\n" + guide.block("components").text());
         write("chart/Chart.yaml", "{apiVersion: v2, name: orders, version: 1.0.0}");
-        write("chart/values.yaml", page.block("enabled: true").text());
         write(
                 "chart/templates/deployment.yaml",
                 "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: orders}\n"
-                        + page.block(".Values").text());
-        shop.cluster().shell(directory, page.block("sed").text());
+                        + guide.block(".Values").text());
+        shop.cluster().shell(directory, guide.block("sed").text());
 
         JsonNode component = render(shop, "kubectl kustomize .");
-        JsonNode chart = render(shop, "helm template chart --set gossip.cluster=staging,gossip.enabled=false");
+        JsonNode chart = render(shop, "helm template chart --set gossip.cluster=staging");
 
-        JsonNode enabled = ((ArrayNode) chart.at("/spec/containers/0/env")).remove(2);
-        assertThat(enabled.valueStream().map(JsonNode::asString)).containsExactly("GOSSIP_DISCOVERY_ENABLED", "false");
         assertThat(chart).isEqualTo(component);
         assertThat(component.toString()).contains("staging-gossip").doesNotContain("shop");
         assertThat(directory.resolve("cluster.yaml"))
@@ -60,7 +56,7 @@ class KubernetesPageIT {
     void thePageAndTheCommandLineWorkThroughAForwardedPort(Shop shop) throws IOException {
         List<String> orders = shop.awaitOrders();
         write("cluster.key", shop.key());
-        GuidePage.Block services = page.block("gossip services");
+        GuideBlocks.Block services = guide.block("gossip services");
         Path jar = Path.of("../../extensions/cli/target/gossip.jar").toAbsolutePath();
         // The exit code is 1 if an earlier test has removed a service in the last hour.
         String script = """
@@ -70,7 +66,7 @@ class KubernetesPageIT {
                 curl -fsS --retry 30 --retry-connrefused --retry-delay 1 -H 'Accept: text/html' http://localhost:8080/actuator/gossip
                 echo
                 %s
-                """.formatted(jar, page.block("port-forward").text().strip(), services.text());
+                """.formatted(jar, guide.block("port-forward").text().strip(), services.text());
 
         String output = shop.cluster().shell(directory, script);
 

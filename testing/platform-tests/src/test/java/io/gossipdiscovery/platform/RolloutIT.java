@@ -66,7 +66,7 @@ class RolloutIT {
                 .isLessThanOrEqualTo(back.on(NEW_CONNECTIONS).failed().count());
     }
 
-    /** Follows "Change the key" in docs/guide/secure.md. */
+    /** Follows "Change the key" in docs/guide/production.md. */
     @Test
     @Tag("release")
     void changingTheKeyLosesNoCall(Shop shop) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Prints the table of benchmarks.md that compares gossip with a Service. One caller has our load balancer and also
+ * Prints the table of docs/internals/benchmarks.md that compares gossip with a Service. One caller has our load balancer and also
  * calls the Service, and a second one runs in the default mode. Both call the same pods at the same time. Each fault
  * strikes each pod in turn, because it is a matter of luck to which pods the keep-alive connections lead.
  */

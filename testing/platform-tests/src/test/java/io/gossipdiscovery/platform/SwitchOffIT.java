@@ -3,7 +3,7 @@ package io.gossipdiscovery.platform;
 import static io.gossipdiscovery.platform.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.network.GuidePage;
+import io.gossipdiscovery.network.GuideBlocks;
 import io.gossipdiscovery.platform.shop.Route;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +28,7 @@ class SwitchOffIT {
     private static final String OFF = "ENABLED=false";
     private static final String ON = "ENABLED-";
 
-    private final GuidePage page = new GuidePage("kubernetes.md", SwitchOffIT.class);
+    private final GuideBlocks guide = new GuideBlocks(SwitchOffIT.class);
 
     @TempDir
     Path manifests;
@@ -78,7 +78,7 @@ class SwitchOffIT {
                     .as("failed calls, of which the control had %s", ofControl)
                     .allMatch(it -> it <= ofControl);
         }
-        page.assertAllBlocksUsed();
+        guide.assertAllBlocksUsed();
     }
 
     private void deploy(Namespace team) throws IOException {
@@ -92,7 +92,7 @@ class SwitchOffIT {
         Files.writeString(
                 manifests.resolve("existing.yaml"),
                 Files.readString(Path.of("src/test/resources/existing.yaml"))
-                        .replace("example/without-gossip:1", Image.WITH_CALLS)
+                        .replace("example/without-gossip:1", "example/checkout:1")
                         .replace("{UPSTREAM_URL:", "{UPSTREAM_BALANCED: 'true', UPSTREAM_URL:"));
         FileSystemUtils.copyRecursively(Namespace.MANIFESTS.resolve("gossip"), manifests.resolve("gossip"));
         Files.writeString(
@@ -103,7 +103,7 @@ class SwitchOffIT {
     }
 
     private void run(Shop shop, String block, String deployment) {
-        String commands = page.block(block)
+        String commands = guide.block(block)
                 .text()
                 .replace("namespace shop", "namespace " + NAMESPACE)
                 .replace("checkout", deployment);

@@ -60,7 +60,7 @@ import org.springframework.web.reactive.function.client.WebClient;
 
 /**
  * The same applications run with a real Eureka server and with gossip. They use only the API of
- * Spring Cloud. Where a test names a registry, the two differ on purpose, and migrate.md says so.
+ * Spring Cloud. Where a test names a registry, the two differ on purpose, and switch.md says so.
  */
 @ParameterizedClass
 @EnumSource(names = {"EUREKA", "GOSSIP"})

@@ -31,7 +31,7 @@ import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** A service and its caller move from another registry to gossip, as migrate.md describes. */
+/** A service and its caller move from another registry to gossip, as migration.md describes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class Rollouts {
     private static final String LONG_CACHE = "spring.cloud.loadbalancer.cache.ttl=1h";

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks the links of all pages, and that each code block of the README and the guides is tested,
+ * Checks the links of all pages, and that each code block that users copy is tested,
  * as testing/README.md describes.
  */
 class DocumentationTest {
@@ -50,7 +50,8 @@ class DocumentationTest {
     }
 
     static Stream<Path> guides() {
-        return pages().filter(it -> it.startsWith(ROOT.resolve("docs/guide")) || it.equals(ROOT.resolve("README.md")));
+        return pages().filter(it -> Stream.of("README.md", "SECURITY.md", "docs/guide", "docs/extensions")
+                .anyMatch(place -> it.startsWith(ROOT.resolve(place))));
     }
 
     @ParameterizedTest

@@ -11,10 +11,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Each promise in {@code docs/reference/guarantees.md} names tests as {@code Class#method}. */
+/** Each promise in {@code docs/internals/guarantees.md} names tests as {@code Class#method}. */
 class GuaranteesTest {
     private static final Path ROOT = Path.of("../..");
-    private static final Path GUARANTEES = ROOT.resolve("docs/reference/guarantees.md");
+    private static final Path GUARANTEES = ROOT.resolve("docs/internals/guarantees.md");
     private static final Pattern TEST = Pattern.compile("`(\\w+)#(\\w+)`");
 
     @Test

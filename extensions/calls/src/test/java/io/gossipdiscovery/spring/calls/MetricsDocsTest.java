@@ -103,13 +103,15 @@ class MetricsDocsTest {
     }
 
     @Test
-    void theReferenceListsAllMetrics() throws IOException {
-        String page = Files.readString(PAGE);
-        int start = page.indexOf(TABLE) + TABLE.length();
-
-        assertThat(page.substring(start, page.indexOf("\n\n", start)).lines())
-                .containsExactlyElementsOf(
+    void theReferenceAndThePageOfTheModuleListAllMetrics() throws IOException {
+        assertThat(Stream.concat(rows(PAGE), rows(DOCS.resolve("extensions/calls.md"))))
+                .containsExactlyInAnyOrderElementsOf(
                         descriptions().map(MetricsDocsTest::row).toList());
+    }
+
+    private static Stream<String> rows(Path page) throws IOException {
+        String text = Files.readString(page);
+        return text.substring(text.indexOf(TABLE) + TABLE.length()).lines().takeWhile(it -> !it.isEmpty());
     }
 
     @Test

@@ -9,7 +9,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 
-/** The example of docs/guide/test.md. */
+/** The example of docs/guide/start.md. */
 @SpringBootTest(properties = "spring.application.name=cart")
 @GossipTest(nodes = 2)
 @FakeInstance(service = "stock", port = 8081) // on node 0

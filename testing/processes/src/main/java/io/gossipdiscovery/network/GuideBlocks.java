@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -12,8 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The code blocks of a page in {@code docs/guide} whose marker names a given test class. */
-public final class GuidePage {
+/** The code blocks of the documentation whose marker names a given test class, on whichever page they are. */
+public final class GuideBlocks {
+    private static final Path ROOT = Path.of("../..");
+
     /** A marker, its block, and the sample output if that follows directly. */
     private static final Pattern BLOCK =
             Pattern.compile("<!-- test: ([^\n]+) -->\n```\\w+\n(.*?)```\n(?:\n```text\n(.*?)```)?", Pattern.DOTALL);
@@ -33,7 +36,7 @@ public final class GuidePage {
     public record Block(String text, String sample) {
         /** Fails unless the output contains each line of the sample. */
         public void assertSampleIsIn(String output) {
-            List<String> lines = output.lines().map(GuidePage::normalize).toList();
+            List<String> lines = output.lines().map(GuideBlocks::normalize).toList();
             for (String expected : sample.lines().filter(it -> !it.isBlank()).toList()) {
                 String pattern = Stream.of(normalize(expected).split(" ?\\.{3} ?", -1))
                         .map(Pattern::quote)
@@ -46,17 +49,31 @@ public final class GuidePage {
         }
     }
 
-    public GuidePage(String file, Class<?> test) {
-        try {
-            String name = test.getSimpleName();
-            blocks = BLOCK.matcher(Files.readString(Path.of("../../docs/guide", file)))
-                    .results()
-                    .filter(it -> List.of(it.group(1).split(", ")).contains(name))
-                    .map(it -> new Block(it.group(2), Objects.toString(it.group(3), "")))
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    public GuideBlocks(Class<?> test) {
+        blocks = pages().flatMap(page -> BLOCK.matcher(page).results())
+                .filter(it -> List.of(it.group(1).split(", ")).contains(test.getSimpleName()))
+                .map(it -> new Block(it.group(2), Objects.toString(it.group(3), "")))
+                .toList();
+    }
+
+    private static Stream<String> pages() {
+        List<String> pages = new ArrayList<>();
+        for (String folder : List.of(".", "docs/guide", "docs/extensions")) {
+            try (Stream<Path> files = Files.list(ROOT.resolve(folder))) {
+                for (Path page : files.filter(it -> it.toString().endsWith(".md"))
+                        .sorted()
+                        .toList()) {
+                    pages.add(Files.readString(page));
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
+        return pages.stream();
+    }
+
+    public List<Block> all() {
+        return blocks;
     }
 
     /** Returns the first block that contains a text, and counts it as used. */
@@ -69,7 +86,7 @@ public final class GuidePage {
         return block;
     }
 
-    /** Fails if the page names the test above a block that the test has not asked for. */
+    /** Fails if a page names the test above a block that the test has not asked for. */
     public void assertAllBlocksUsed() {
         List<String> unused = blocks.stream()
                 .filter(it -> !used.contains(it))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.network.GuideBlocks;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,28 +40,27 @@ import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.ServerResponse;
 
 /**
- * Applies the settings of the checklist in deploy.md, and calls a server that never answers.
+ * Applies the timeouts of calling-services.md, and calls a server that never answers.
  * Without a timeout, a call would outlast the limit of its test.
  */
 @Timeout(value = 55, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("integration")
-class ChecklistTest {
+class TimeoutRecipesTest {
 
     private final Applications applications = new Applications();
     private final Backend frozen = Backend.plain();
     private ConfigurableApplicationContext context;
     private Path settings;
 
-    ChecklistTest() throws IOException {
+    TimeoutRecipesTest() throws IOException {
         frozen.neverAnswer();
     }
 
     @BeforeEach
     void copySettings(@TempDir Path folder) throws IOException {
-        String guide = Files.readString(Path.of("../../docs/guide/deploy.md"));
-        String yaml = guide.split("## Timeouts")[1].split("```(yaml)?")[1];
+        String yaml = new GuideBlocks(getClass()).block("read-timeout").text();
         settings = Files.writeString(
-                folder.resolve("checklist.yaml"), yaml.replace("5s", "1s").replace("5000", "1000"));
+                folder.resolve("timeouts.yaml"), yaml.replace("5s", "1s").replace("5000", "1000"));
     }
 
     @AfterEach
@@ -105,6 +105,7 @@ class ChecklistTest {
                 application,
                 "spring.config.import=file:" + settings,
                 "spring.cloud.gateway.server.webflux.enabled=" + (type == WebApplicationType.REACTIVE),
+                "management.endpoint.health.probes.enabled=true", // as the checklist says for Spring Boot 3
                 "logging.level.root=off");
         GossipNode node = context.getBean(GossipNode.class);
         node.discovery().register(Instance.of("store", "store-1", "127.0.0.1", frozen.port()));
