@@ -3,42 +3,11 @@
 # Clusters in different Kubernetes namespaces may have the same name, so the rules also group by the label "namespace".
 # Outside Kubernetes there is no such label, and the rules work without it.
 # A node without Spring, such as an agent, has no label "gossip_application", so the texts name its job instead.
-#
-# These rules need gossip.discovery.load-balancer.enabled=true in the callers: GossipCallsFail, GossipSomeCallsFail,
-# GossipInstanceEjectedOrOutlier and GossipInstanceUnreachable.
 groups:
+  # These rules work with the starter alone.
   - name: gossip-discovery
     rules:
-      # The first two rules add up the instances of the calling application. They need a scrape at least once a minute.
-      # The minimum of failed calls is low, because an open circuit breaker may admit only three calls a minute.
-      - alert: GossipCallsFail
-        expr: |
-          (sum by (gossip_cluster, namespace, gossip_application, gossip_service) (increase(gossip_calls_total{outcome="error"}[3m])) >= 5)
-            /
-          sum by (gossip_cluster, namespace, gossip_application, gossip_service) (increase(gossip_calls_total[3m])) > 0.5
-        for: 1m
-        labels:
-          severity: critical
-        annotations:
-          summary: "Most calls from {{ $labels.gossip_application }} to {{ $labels.gossip_service }} fail"
-          description: "{{ $value | humanizePercentage }} have failed in the last 3 minutes. If several services fail, any cluster page lists each before its callers."
-
-      # The delay is longer than the range, so that one burst of errors causes no warning.
-      - alert: GossipSomeCallsFail
-        expr: |
-          (sum by (gossip_cluster, namespace, gossip_application, gossip_service) (increase(gossip_calls_total{outcome="error"}[5m])) >= 5)
-            /
-          sum by (gossip_cluster, namespace, gossip_application, gossip_service) (increase(gossip_calls_total[5m])) > 0.05
-            unless on (gossip_cluster, namespace, gossip_application, gossip_service)
-          ALERTS{alertname="GossipCallsFail", alertstate="firing"}
-        for: 10m
-        labels:
-          severity: warning
-        annotations:
-          summary: "Some calls from {{ $labels.gossip_application }} to {{ $labels.gossip_service }} keep failing"
-          description: "{{ $value | humanizePercentage }} have failed in the last 5 minutes. Look at the log of that service, and at its latest rollout."
-
-      # This rule reads the same list of problems as the log and the health details.
+      # This rule reads the same list of problems as the log and the health details. The second group has better rules for calls_fail.
       - alert: GossipProblem
         expr: count by (gossip_cluster, namespace, kind) (gossip_problems{kind!="calls_fail"} > 0)
         for: 1m
@@ -56,19 +25,6 @@ groups:
         annotations:
           summary: "{{ $labels.gossip_service }} has no callable instance"
           description: "Calls to it fail in {{ $value }} applications. Look at its log. If you removed the service on purpose, restart its callers."
-
-      # A short fault needs nobody's attention. So this needs 8 of 10 minutes.
-      - alert: GossipInstanceEjectedOrOutlier
-        expr: |
-          count by (gossip_cluster, namespace, gossip_service) (
-            sum without (reason) (avg_over_time(gossip_outlier_instances[10m])) > 0.8
-          )
-        for: 5m
-        labels:
-          severity: warning
-        annotations:
-          summary: "An instance of {{ $labels.gossip_service }} fails or is slow"
-          description: "{{ $value }} applications send it fewer calls. Their log and their cluster page name it. Fix or restart it."
 
       - alert: GossipMembersMissing
         expr: |
@@ -109,15 +65,6 @@ groups:
           summary: "Other nodes cannot reach {{ or $labels.gossip_application $labels.job }} at {{ $labels.instance }}"
           description: "They consider it dead. Check gossip.discovery.advertise.address, and open its port for UDP and TCP."
 
-      - alert: GossipInstanceUnreachable
-        expr: gossip_unreachable_instances > 0
-        for: 15m
-        labels:
-          severity: warning
-        annotations:
-          summary: "Callers cannot connect to {{ or $labels.gossip_application $labels.job }} at {{ $labels.instance }}"
-          description: "The application is running. Check gossip.discovery.registration.host, gossip.discovery.registration.port and the firewall."
-
       - alert: GossipNodeUnprotected
         expr: gossip_encryption{status="unprotected"} == 1
         for: 1m
@@ -154,3 +101,57 @@ groups:
         annotations:
           summary: "An error on the thread of gossip-discovery, in {{ or $labels.gossip_application $labels.job }} at {{ $labels.instance }}"
           description: "The node continues. Its log has the first error. Unless that is an OutOfMemoryError, please report it."
+
+  # These rules need the calls module in the callers, with gossip.discovery.load-balancer.enabled=true. Otherwise, they never fire.
+  - name: gossip-discovery-calls
+    rules:
+      # The first two rules add up the instances of the calling application. They need a scrape at least once a minute.
+      # The minimum of failed calls is low, because an open circuit breaker may admit only three calls a minute.
+      - alert: GossipCallsFail
+        expr: |
+          (sum by (gossip_cluster, namespace, gossip_application, gossip_service) (increase(gossip_calls_total{outcome="error"}[3m])) >= 5)
+            /
+          sum by (gossip_cluster, namespace, gossip_application, gossip_service) (increase(gossip_calls_total[3m])) > 0.5
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Most calls from {{ $labels.gossip_application }} to {{ $labels.gossip_service }} fail"
+          description: "{{ $value | humanizePercentage }} have failed in the last 3 minutes. If several services fail, any cluster page lists each before its callers."
+
+      # The delay is longer than the range, so that one burst of errors causes no warning.
+      - alert: GossipSomeCallsFail
+        expr: |
+          (sum by (gossip_cluster, namespace, gossip_application, gossip_service) (increase(gossip_calls_total{outcome="error"}[5m])) >= 5)
+            /
+          sum by (gossip_cluster, namespace, gossip_application, gossip_service) (increase(gossip_calls_total[5m])) > 0.05
+            unless on (gossip_cluster, namespace, gossip_application, gossip_service)
+          ALERTS{alertname="GossipCallsFail", alertstate="firing"}
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Some calls from {{ $labels.gossip_application }} to {{ $labels.gossip_service }} keep failing"
+          description: "{{ $value | humanizePercentage }} have failed in the last 5 minutes. Look at the log of that service, and at its latest rollout."
+
+      # A short fault needs nobody's attention. So this needs 8 of 10 minutes.
+      - alert: GossipInstanceEjectedOrOutlier
+        expr: |
+          count by (gossip_cluster, namespace, gossip_service) (
+            sum without (reason) (avg_over_time(gossip_outlier_instances[10m])) > 0.8
+          )
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "An instance of {{ $labels.gossip_service }} fails or is slow"
+          description: "{{ $value }} applications send it fewer calls. Their log and their cluster page name it. Fix or restart it."
+
+      - alert: GossipInstanceUnreachable
+        expr: gossip_unreachable_instances > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Callers cannot connect to {{ or $labels.gossip_application $labels.job }} at {{ $labels.instance }}"
+          description: "The application is running. Check gossip.discovery.registration.host, gossip.discovery.registration.port and the firewall."
