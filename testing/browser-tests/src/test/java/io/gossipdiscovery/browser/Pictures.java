@@ -25,7 +25,7 @@ class Pictures {
     }
 
     @Test
-    void aRolloutAndADeath() throws IOException {
+    void aDeathDuringARollout() throws IOException {
         try (Cluster cluster = new Cluster()) {
             cluster.start("cart", "1.14.2", 1, 9);
             cluster.start("gateway", "6.1.0", 2, 3);
@@ -43,8 +43,6 @@ class Pictures {
             cluster.announce("orders-8", InstanceStatus.DRAINING);
             browser.await("h1", "orders rollout to 2.4.0: 7 of 11 done.");
             cluster.awaitAgreement();
-            browser.await(".counts", "agree");
-            save("rollout", "body", ".services");
 
             cluster.kill("stock-5");
             browser.await("h1", "stock-5 has crashed");
@@ -82,40 +80,26 @@ class Pictures {
     }
 
     @Test
-    void aFailingInstance() throws IOException {
-        try (Cluster cluster = Cluster.withCalls()) {
-            cluster.start("stock", "5.0.3", 1, 4);
-            cluster.awaitCallable(5);
-            cluster.keepCalling("stock", "stock-3");
-            browser.open(cluster.url("/actuator/gossip"));
-
-            browser.await("h1", "gateway avoids stock-3");
-            cluster.awaitAgreement();
-            browser.await(".counts", "agree");
-            save("outlier", "body", "#called-less + .rows");
-        }
-    }
-
-    @Test
     void aChainOfFailingCalls() throws IOException {
         try (Cluster cluster = Cluster.withCalls()) {
-            Stream.of("billing", "orders", "prices", "reports", "shop", "stock")
-                    .forEach(it -> cluster.start(it, "1.4.0", 1, 3));
-            cluster.awaitCallable(19);
-            for (int i = 1; i <= 3; i++) {
-                cluster.keepCallingFrom("shop-" + i, "orders", 4, Outcome.TIMEOUT);
+            Stream.of("billing", "orders", "stock").forEach(it -> cluster.start(it, "1.4.0", 1, 6));
+            cluster.start("gateway", "6.1.0", 2, 3);
+            cluster.awaitCallable(21);
+            // Each service has a caller, so that each row has figures.
+            for (int i = 2; i <= 3; i++) {
+                cluster.keepCallingFrom("gateway-" + i, "orders", 4, Outcome.TIMEOUT);
                 cluster.keepCallingFrom("orders-" + i, "stock", 4, Outcome.TIMEOUT);
-                cluster.keepCallingFrom("orders-" + i, "prices", 1, Outcome.SUCCESS);
+                cluster.keepCallingFrom("orders-" + i, "billing", 1, Outcome.SUCCESS);
             }
-            cluster.keepCallingFrom("orders-1", "billing", 1, Outcome.SUCCESS);
-            cluster.keepCallingFrom("reports-1", "prices", 1, Outcome.SUCCESS);
+            cluster.keepCallingFrom("billing-1", "gateway", 1, Outcome.SUCCESS);
             cluster.awaitAgreement();
             browser.open(cluster.url("/actuator/gossip?service=orders"));
-            browser.setWidth(1400);
+            // Just wide enough for the table beside the panel, so that the text stays readable in the README.
+            browser.setWidth(1220);
             browser.await("h1 .fact", "2 services have problems: stock and orders.");
             browser.backdateCallers();
             browser.await(".counts", "agree");
-            save("callers", "body", ".callees li:last-child small:last-child");
+            save("callers", "body", ".services");
         }
     }
 
