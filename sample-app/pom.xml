@@ -31,12 +31,6 @@
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-restclient</artifactId>
         </dependency>
-        <!-- With this library, Spring Cloud LoadBalancer repeats a failed GET once on another instance. -->
-        <dependency>
-            <groupId>org.springframework.retry</groupId>
-            <artifactId>spring-retry</artifactId>
-            <version>2.0.13</version>
-        </dependency>
 
         <dependency>
             <groupId>org.springframework.boot</groupId>

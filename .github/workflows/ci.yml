@@ -169,7 +169,7 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: mvn -Ddemo
+      - run: mvn -q -Ddemo
       - run: mvn verify
       - if: failure()
         uses: actions/upload-artifact@v4

@@ -37,7 +37,7 @@
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>processes</artifactId>
         </dependency>
-        <!-- The sample has the starter alone. The demonstration adds this jar to its processes. -->
+        <!-- The sample has the starter alone. -Ddemo=calls adds this jar to its processes. -->
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-calls</artifactId>
@@ -61,7 +61,7 @@
     </dependencies>
 
     <profiles>
-        <!-- Runs the demonstration: mvn -Ddemo -->
+        <!-- Runs the demonstration: mvn -q -Ddemo -->
         <profile>
             <id>demo</id>
             <activation>
@@ -78,7 +78,7 @@
                         <executions>
                             <execution>
                                 <id>demonstration</id>
-                                <phase>verify</phase>
+                                <phase>package</phase>
                                 <goals>
                                     <goal>java</goal>
                                 </goals>

@@ -3,8 +3,7 @@ package io.gossipdiscovery.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.demo.Demonstration;
-import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -12,48 +11,44 @@ import org.junit.jupiter.api.Test;
 @RequiresChromium
 @Tag("browser")
 class DemonstrationIT {
-    private final Demonstration demonstration = new Demonstration();
+    @AutoClose
     private final Browser browser = new Browser();
-
-    @AfterEach
-    void close() {
-        browser.close();
-        demonstration.close();
-    }
 
     @Test
     void thePageShowsAKilledInstanceAndTheReason() {
-        browser.open(demonstration.page());
-        browser.await(".counts", "1 up");
-        browser.await("#try-it", "Try it");
-        demonstration.startOrders();
-        browser.await(".counts", "4 up");
+        try (Demonstration demonstration = new Demonstration(false)) {
+            browser.open(demonstration.page());
+            browser.await(".counts", "1 up");
+            browser.await("#try-it", "Try it");
+            demonstration.startOrders();
+            browser.await(".counts", "4 up");
 
-        long start = System.nanoTime();
-        demonstration.press("k");
-        browser.await(".rows", "Connection refused. Its process ended");
-        Duration time = Duration.ofNanos(System.nanoTime() - start);
-        System.out.printf("%6d ms from the kill until the page shows the reason%n", time.toMillis());
+            demonstration.press("k");
+            browser.await(".rows", "Connection refused. Its process ended");
+            browser.await("h1", "orders-3 has crashed");
+            browser.await("h1", "Calls go to the other 2 instances of orders.");
+            assertThat(browser.consoleMessages()).isEmpty();
 
-        browser.await("h1", "orders-3 has crashed");
-        browser.await("h1", "Calls go to the other 2 instances of orders.");
-        assertThat(browser.consoleMessages()).isEmpty();
+            demonstration.press("s");
+            browser.await(".last-hour:not(:has([href='#out-of-service']))", "stopped");
+        }
+    }
 
-        demonstration.press("s");
-        browser.await(".last-hour:not(:has([href='#out-of-service']))", "stopped");
-        demonstration.press("b");
-        browser.await("main:has(h1.amber)", "orders 2.0 fails");
-        browser.await(".of-version:last-child", "2.0");
-        browser.await(
-                "#called-less + ul [data-show='orders-4']", "calls got an error, a 4xx or a redirect; on the others");
-        browser.click(".service [data-service='orders']");
-        browser.await(".callers [data-service='shop']", "errors");
-        browser.await("aside .hints", "Seen from shop, it gets fewer calls");
+    @Test
+    void withTheCallsModuleThePageNamesABadVersion() {
+        try (Demonstration demonstration = new Demonstration(true)) {
+            browser.open(demonstration.page());
+            demonstration.startOrders();
 
-        demonstration.press("s");
-        demonstration.press("p");
-        browser.await("h1.amber .fact", "2 services have problems: orders and shop.");
-        browser.await("#problems + ul", "% of the calls to orders fail");
-        browser.await(".traffic.caution[data-service='orders']", "% errors");
+            demonstration.press("b");
+            browser.await("main:has(h1.amber)", "orders 2.0 fails");
+            browser.await(".of-version:last-child", "2.0");
+            browser.await(
+                    "#called-less + ul [data-show='orders-4']",
+                    "calls got an error, a 4xx or a redirect; on the others");
+            browser.click(".service [data-service='orders']");
+            browser.await(".callers [data-service='shop']", "errors");
+            browser.await("aside .hints", "Seen from shop, it gets fewer calls");
+        }
     }
 }

@@ -1,25 +1,14 @@
 package io.gossipdiscovery.demo;
 
-import io.gossipdiscovery.demo.Faults.Fault;
-import java.util.HashSet;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Scanner;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
- * Runs one {@code shop} and three {@code orders}, and starts, disturbs and ends instances of {@code
- * orders} as the user says. Without a terminal, it plays a short tour instead.
+ * Runs one {@code shop} and three {@code orders}, and starts, freezes and ends instances of {@code
+ * orders} as the user says. Without any input, it plays a short tour instead.
  */
 public final class Demonstration implements AutoCloseable {
     private static final String KEYS = """
@@ -27,43 +16,49 @@ public final class Demonstration implements AutoCloseable {
             Press a key, then Enter, and watch the page:
               k  kill an instance of orders
               s  stop an instance gracefully
-              d  delay the answers of an instance
-              f  let an instance fail its calls. If all do, every page names the outage
-              p  let a part of the calls fail on all instances
-              b  start one instance of a bad release
-              h  heal the slow and the failing instances
+              f  freeze an instance
+              r  resume the frozen instance
               n  start a new instance
-              c  count where the next calls go
-              q  quit
+            %s  q  quit
             """;
+    private static final String KEYS_OF_CALLS = "  b  start a bad version, which answers with errors\n";
 
     /** Keeps the user's own applications out of the demonstration. */
     private static final String CLUSTER =
             "--gossip.discovery.cluster=demo-" + ProcessHandle.current().pid();
 
-    private static final int CALLS_PER_SECOND = 10;
-    private static final int CALLS_TO_COUNT = 60;
-    private static final String FAILED = "failed";
+    private static final int SECONDS_TO_COUNT = 3;
 
-    private final SampleSystem system =
-            new SampleSystem(List.of(SampleProcess.CALLS), CLUSTER, "--gossip.discovery.load-balancer.enabled=true");
-    private final Set<SampleProcess> sick = new HashSet<>();
-    private final ScheduledExecutorService calls = Executors.newSingleThreadScheduledExecutor();
+    /** The load balancer needs some failed calls before it avoids an instance. */
+    private static final int SECONDS_TO_COUNT_ERRORS = 15;
 
-    /** The outcomes of the calls that are being counted. It stays full between two counts. */
-    private final BlockingQueue<CompletableFuture<String>> outcomes = new ArrayBlockingQueue<>(CALLS_TO_COUNT);
+    private final boolean hasCalls;
+    private final SampleSystem system;
+    private final Traffic traffic;
+    private boolean keepsFailing;
+
+    /** @param hasCalls whether the applications get the calls module, and {@code shop} uses its load balancer */
+    public Demonstration(boolean hasCalls) {
+        this.hasCalls = hasCalls;
+        system = hasCalls
+                ? new SampleSystem(
+                        List.of(SampleProcess.CALLS), CLUSTER, "--gossip.discovery.load-balancer.enabled=true")
+                : new SampleSystem(List.of(), CLUSTER);
+        traffic = new Traffic(system.shop());
+    }
 
     public static void main(String[] args) {
-        say("%nStarting shop. The logs are in %s.", SampleProcess.LOGS);
-        try (Demonstration demonstration = new Demonstration()) {
+        boolean hasCalls = "calls".equals(System.getProperty("demo"));
+        say(
+                hasCalls
+                        ? "This demo uses the starter and the calls module with its load balancer, and no retry."
+                        : "This demo uses the starter alone, with Spring's own load balancer and no retry.");
+        say("Starting shop. The logs are in %s.", SampleProcess.LOGS);
+        try (Demonstration demonstration = new Demonstration(hasCalls)) {
             say("%nOpen this page in a browser:%n%n    %s%n", demonstration.page());
             say("Three instances of orders are starting. They appear on the page.");
             demonstration.startOrders();
-            if (System.console() != null || "keys".equals(System.getProperty("demo"))) {
-                demonstration.readKeys();
-            } else {
-                demonstration.playTour();
-            }
+            demonstration.readKeys();
         }
         say("All instances are stopped.");
     }
@@ -78,24 +73,19 @@ public final class Demonstration implements AutoCloseable {
      */
     public void startOrders() {
         system.startOrders(3, CLUSTER);
-        // The first call loads many classes, and further calls would queue up behind it.
-        call().join();
-        calls.scheduleWithFixedDelay(() -> outcomes.offer(call()), 0, 1000 / CALLS_PER_SECOND, TimeUnit.MILLISECONDS);
+        traffic.start();
         say(
                 "shop now calls orders %d times a second. To call it yourself, open %s",
-                CALLS_PER_SECOND, system.shop().url());
-    }
-
-    private CompletableFuture<String> call() {
-        return system.shop()
-                .send("GET", "/")
-                .thenApply(order -> "to " + order.get("servedBy").asString())
-                .exceptionally(error -> FAILED);
+                Traffic.CALLS_PER_SECOND, system.shop().url());
     }
 
     private void readKeys() {
-        say(KEYS);
+        sayKeys();
+        // An IDE and Git Bash have no System.console(), so only the end of the input shows that nobody is there.
         Scanner input = new Scanner(System.in);
+        if (!input.hasNextLine()) {
+            playTour();
+        }
         while (input.hasNextLine()) {
             String key = input.nextLine().strip().toLowerCase(Locale.ROOT);
             if (key.equals("q")) {
@@ -106,16 +96,15 @@ public final class Demonstration implements AutoCloseable {
     }
 
     private void playTour() {
-        say("%nThere is no terminal, so a short tour follows. To use keys, run mvn -Ddemo=keys.%n");
-        countCalls();
-        press("k");
-        if (countCalls().containsKey(FAILED)) {
-            throw new IllegalStateException("Calls failed after the kill. See " + SampleProcess.LOGS);
+        say("There is no input, so a short tour presses the keys.%n");
+        for (String key : (hasCalls ? "k n f r s b s" : "k n f r s").split(" ")) {
+            say(key);
+            press(key);
+            // The bad version still gets a call now and then, so that shop would notice a recovery.
+            if (keepsFailing && !key.equals("b")) {
+                throw new IllegalStateException("Calls keep failing. See " + SampleProcess.LOGS);
+            }
         }
-        press("n");
-        countCalls();
-        press("f");
-        countCalls();
     }
 
     /** Does what a key stands for, and prints the result. */
@@ -123,86 +112,87 @@ public final class Demonstration implements AutoCloseable {
         switch (key) {
             case "k" -> end("Killed", SampleProcess::kill);
             case "s" -> end("Stopped", SampleProcess::stop);
-            case "d" -> disturb(Fault.SLOW, "answers slowly");
-            case "f" -> {
-                disturb(Fault.FAILING, "answers with status 500");
-                system.orders().stream()
-                        .limit(1)
-                        .forEach(it -> say(
-                                "The page of orders itself shows whose calls fail: %s/actuator/gossip?service=orders",
-                                it.url()));
-            }
-            case "p" -> failPartly();
-            case "b" -> startBadRelease();
-            case "h" -> heal();
+            case "f" -> freeze();
+            case "r" -> resume();
             case "n" -> {
                 say("Starting another instance ...");
-                system.startOrders(1, CLUSTER);
-                say("Started %s.", system.newest().name());
+                count(SECONDS_TO_COUNT, () -> start(CLUSTER));
             }
-            case "c" -> countCalls();
-            default -> say(KEYS);
-        }
-    }
-
-    private Map<String, Integer> countCalls() {
-        outcomes.clear();
-        SampleSystem.await("enough calls").until(() -> outcomes.remainingCapacity() == 0);
-        Map<String, Integer> counts = new TreeMap<>();
-        outcomes.forEach(outcome -> counts.merge(outcome.join(), 1, Integer::sum));
-        String shares = counts.entrySet().stream()
-                .map(it -> it.getValue() + " " + it.getKey())
-                .collect(Collectors.joining(", "));
-        say("    %d calls: %s", CALLS_TO_COUNT, shares);
-        return counts;
-    }
-
-    /** Gives a fault to the oldest instance that has none. */
-    private void disturb(Fault fault, String effect) {
-        for (SampleProcess process : system.orders()) {
-            if (sick.add(process)) {
-                process.set(fault);
-                say("%s now %s. Watch its share of the calls.", process.name(), effect);
-                return;
+            default -> {
+                if (hasCalls && key.equals("b")) {
+                    startBadVersion();
+                } else {
+                    sayKeys();
+                }
             }
         }
-        say("No healthy instance is left. Press h to heal, or n to start another one.");
-    }
-
-    private void failPartly() {
-        system.orders().forEach(process -> process.set(Fault.PARTLY_FAILING));
-        sick.clear();
-        say("Every fourth call to orders now fails. Watch its charts: %s?service=orders", page());
-    }
-
-    private void startBadRelease() {
-        say("Starting one instance of orders 2.0, which fails all its calls ...");
-        system.startOrders(1, CLUSTER, "--spring.application.version=2.0");
-        system.newest().set(Fault.FAILING);
-        sick.add(system.newest());
-        say("shop avoids it, and the page names the version. Press s to roll back.");
-    }
-
-    private void heal() {
-        system.orders().forEach(process -> process.set(Fault.NONE));
-        sick.clear();
-        say("All instances answer well. Within a minute, each gets its share again.");
     }
 
     private void end(String verb, Consumer<SampleProcess> ending) {
         if (system.orders().isEmpty()) {
-            say("No instance of orders is left. Press n to start one.");
+            say("No instance of orders is running. Press n to start one.");
             return;
         }
         String name = system.newest().name();
-        long millis = system.endNewest(ending).toMillis();
-        say("%s %s. After %d ms, shop no longer listed it.", verb, name, millis);
+        count(SECONDS_TO_COUNT, () -> sayUnlisted(verb, name, system.endNewest(ending)));
+    }
+
+    private void freeze() {
+        if (!system.shop().hasSignals()) {
+            say("Freezing is not available on Windows.");
+        } else if (system.frozen().isPresent()) {
+            say("An instance is already frozen. Press r to resume it.");
+        } else if (system.orders().size() < 2) {
+            say("shop keeps calling the last instance even if it is frozen. Press n to start another one first.");
+        } else {
+            String name = system.newest().name();
+            count(SECONDS_TO_COUNT, () -> sayUnlisted("Froze", name, system.freezeNewest()));
+        }
+    }
+
+    private void resume() {
+        if (system.frozen().isEmpty()) {
+            say("No instance is frozen.");
+            return;
+        }
+        String name = system.frozen().get().name();
+        count(SECONDS_TO_COUNT, () -> {
+            long millis = system.resume().toMillis();
+            say("Resumed %s. After %d ms, shop listed it again.", name, millis);
+        });
+    }
+
+    private void start(String... settings) {
+        system.startOrders(1, settings);
+        say("Started %s, and shop lists it.", system.newest().name());
+    }
+
+    private void startBadVersion() {
+        say("Starting an instance of orders 2.0, which answers every call with an error ...");
+        count(
+                SECONDS_TO_COUNT_ERRORS,
+                () -> start(CLUSTER, "--spring.application.version=2.0", SampleProcess.addBean(ErrorFilter.class)));
+        say("The load balancer sends it fewer calls, and the page names the version. Press s to roll back.");
+    }
+
+    private void count(int secondsAfter, Runnable event) {
+        Traffic.Count count = traffic.countDuring(event, secondsAfter);
+        keepsFailing = count.failedInLastSecond() > 0;
+        say("    %d of %d calls failed.%s", count.failed(), count.calls(), keepsFailing ? " Calls still fail." : "");
     }
 
     @Override
     public void close() {
-        calls.shutdownNow();
+        traffic.close();
         system.close();
+    }
+
+    private void sayKeys() {
+        say(KEYS, hasCalls ? KEYS_OF_CALLS : "");
+    }
+
+    private static void sayUnlisted(String verb, String name, Duration time) {
+        say("%s %s. After %d ms, shop no longer listed it.", verb, name, time.toMillis());
     }
 
     private static void say(String format, Object... args) {

@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The sample's jar in a JVM of its own, with {@link Faults} added. It listens on 127.0.0.1 only.
+ * The sample's jar in a JVM of its own, with {@link ExitFilter} added. It listens on 127.0.0.1 only.
  */
 final class SampleProcess {
     private static final Path JAR = Path.of(System.getProperty("sample.jar", "../../sample-app/target/sample-app.jar"))
@@ -63,12 +63,12 @@ final class SampleProcess {
             // Processing ahead of time has activated both profiles, so they cannot decide the name.
             arguments.add("--spring.application.name=" + profile);
         } else {
-            StringBuilder path = new StringBuilder("-Dloader.path=" + locationOf(Faults.class));
+            StringBuilder path = new StringBuilder("-Dloader.path=" + locationOf(ExitFilter.class));
             libraries.forEach(it -> path.append(',').append(it));
             arguments.add(path.toString());
             arguments.addAll(List.of("-cp", JAR.toString()));
             arguments.add("org.springframework.boot.loader.launch.PropertiesLauncher");
-            arguments.add("--spring.main.sources=" + Faults.class.getName());
+            arguments.add(addBean(ExitFilter.class));
         }
         arguments.add("--spring.profiles.active=" + profile);
         arguments.add("--server.address=127.0.0.1");
@@ -76,6 +76,11 @@ final class SampleProcess {
         arguments.add("--gossip.discovery.instance-id=" + name);
         arguments.addAll(settings);
         return arguments;
+    }
+
+    /** Returns the setting that adds a class of this module to the sample. Spring Boot joins several such settings. */
+    static String addBean(Class<?> type) {
+        return "--spring.main.sources=" + type.getName();
     }
 
     private static Path locationOf(Class<?> type) {
@@ -112,10 +117,6 @@ final class SampleProcess {
         return send("GET", path).join();
     }
 
-    void set(Faults.Fault fault) {
-        send("POST", Faults.PATH + fault).join();
-    }
-
     /** Sends a request. The result fails unless the response has the status 200. */
     CompletableFuture<JsonNode> send(String method, String path) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(url() + path))
@@ -134,16 +135,30 @@ final class SampleProcess {
 
     /** Kills the process, as {@code kill -9} does, and waits for its end. */
     void kill() {
-        process.close();
+        process.kill();
+        process.awaitEnd();
     }
 
     /** Begins a graceful shutdown. Windows has no SIGTERM, so there the process gets a request. */
     void stop() {
-        if (process.canTerminate()) {
+        if (hasSignals()) {
             process.terminate();
         } else {
-            send("POST", Faults.EXIT_PATH).join();
+            send("POST", ExitFilter.PATH).join();
         }
+    }
+
+    /** Returns false on Windows, where a process cannot be frozen. */
+    boolean hasSignals() {
+        return process.canTerminate();
+    }
+
+    void freeze() {
+        process.freeze();
+    }
+
+    void resume() {
+        process.resume();
     }
 
     void awaitEnd() {

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -16,6 +17,7 @@ final class SampleSystem implements AutoCloseable {
     private final List<Path> libraries;
     private final SampleProcess shop;
     private final List<SampleProcess> orders = new ArrayList<>();
+    private Optional<SampleProcess> frozen = Optional.empty();
     private int ordersStarted;
 
     /** Starts {@code shop}, and does not wait for it. All processes get the libraries. */
@@ -28,9 +30,13 @@ final class SampleSystem implements AutoCloseable {
         return shop;
     }
 
-    /** Returns the running instances of {@code orders}, oldest first. */
+    /** Returns the running instances of {@code orders}, oldest first, without the frozen one. */
     List<SampleProcess> orders() {
         return List.copyOf(orders);
+    }
+
+    Optional<SampleProcess> frozen() {
+        return frozen;
     }
 
     SampleProcess newest() {
@@ -51,18 +57,39 @@ final class SampleSystem implements AutoCloseable {
      */
     Duration endNewest(Consumer<SampleProcess> ending) {
         SampleProcess process = newest();
-        long start = System.nanoTime();
-        ending.accept(process);
-        orders.remove(process);
-        awaitListed();
-        Duration listed = Duration.ofNanos(System.nanoTime() - start);
+        Duration listed = removeNewest(ending);
         process.awaitEnd();
         return listed;
     }
 
+    /** Freezes the newest instance of {@code orders}, and returns how long {@code shop} still listed it. */
+    Duration freezeNewest() {
+        frozen = Optional.of(newest());
+        return removeNewest(SampleProcess::freeze);
+    }
+
+    /** Resumes the frozen instance, and returns how long {@code shop} needed to list it again. */
+    Duration resume() {
+        orders.add(frozen.orElseThrow());
+        frozen = Optional.empty();
+        long start = System.nanoTime();
+        newest().resume();
+        awaitListed();
+        return Duration.ofNanos(System.nanoTime() - start);
+    }
+
+    private Duration removeNewest(Consumer<SampleProcess> action) {
+        SampleProcess process = newest();
+        long start = System.nanoTime();
+        action.accept(process);
+        orders.remove(process);
+        await("shop no longer lists " + process.name()).until(() -> !listed().contains(process.url()));
+        return Duration.ofNanos(System.nanoTime() - start);
+    }
+
     private void awaitListed() {
-        Set<String> urls = orders.stream().map(SampleProcess::url).collect(Collectors.toSet());
-        await("shop lists exactly " + urls).until(this::listed, urls::equals);
+        List<String> urls = orders.stream().map(SampleProcess::url).toList();
+        await("shop lists " + urls).until(this::listed, it -> it.containsAll(urls));
     }
 
     private Set<String> listed() {
@@ -80,5 +107,6 @@ final class SampleSystem implements AutoCloseable {
     public void close() {
         shop.kill();
         orders.forEach(SampleProcess::kill);
+        frozen.ifPresent(SampleProcess::kill);
     }
 }

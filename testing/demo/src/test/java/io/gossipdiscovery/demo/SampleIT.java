@@ -60,10 +60,8 @@ class SampleIT {
     }
 
     private void killTheSecondInstance() {
-        system.endNewest(process -> {
-            process.kill();
-            assertBothClientsReach("orders-1");
-        });
+        system.endNewest(SampleProcess::kill);
+        assertBothClientsReach("orders-1");
     }
 
     /** Calls until each instance has answered. A failed call fails the test at once. */

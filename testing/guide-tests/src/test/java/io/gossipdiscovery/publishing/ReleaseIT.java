@@ -118,7 +118,14 @@ class ReleaseIT {
                 .split("\n")[0];
 
         assertThat(workspace.asPrinted(command).assertSuccess())
-                .contains("/actuator/gossip", "Killed orders-3", "All instances are stopped.");
+                .containsSubsequence(
+                        "the starter alone",
+                        "/actuator/gossip",
+                        "Killed orders-3",
+                        "calls failed.",
+                        "Stopped orders-4",
+                        "All instances are stopped.")
+                .doesNotContain("[INFO]");
     }
 
     @Test
