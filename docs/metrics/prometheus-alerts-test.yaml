@@ -103,7 +103,7 @@ tests:
         eval_time: 30m
         exp_samples:
           - { labels: '{alertname="GossipNoCallableInstance"}', value: 1 }
-          - { labels: '{alertname="GossipInstanceEjectedOrOutlier"}', value: 1 }
+          - { labels: '{alertname="GossipInstanceOutlier"}', value: 1 }
           - { labels: '{alertname="GossipMembersMissing", instance="b"}', value: 1 }
           - { labels: '{alertname="GossipNodeIsolated", instance="c"}', value: 1 }
           - { labels: '{alertname="GossipNodeUnreached", instance="a"}', value: 1 }
@@ -114,7 +114,7 @@ tests:
           - { labels: '{alertname="GossipPacketsRejected", instance="a"}', value: 1 }
           - { labels: '{alertname="GossipNodeFailed", instance="a"}', value: 1 }
     alert_rule_test:
-      - alertname: GossipInstanceEjectedOrOutlier
+      - alertname: GossipInstanceOutlier
         eval_time: 30m
         exp_alerts:
           - exp_labels:

@@ -135,7 +135,7 @@ groups:
           description: "{{ $value | humanizePercentage }} have failed in the last 5 minutes. Look at the log of that service, and at its latest rollout."
 
       # A short fault needs nobody's attention. So this needs 8 of 10 minutes.
-      - alert: GossipInstanceEjectedOrOutlier
+      - alert: GossipInstanceOutlier
         expr: |
           count by (gossip_cluster, namespace, gossip_service) (
             sum without (reason) (avg_over_time(gossip_outlier_instances[10m])) > 0.8
