@@ -3,6 +3,7 @@ package io.gossipdiscovery.guides;
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,5 +44,18 @@ class ConfigureGuideIT extends GuideWalkthrough {
                         "reports-1");
         orders.awaitOutput("Node 10.0.0.8:7946 started in cluster 'shop'")
                 .awaitOutput("Node 10.0.0.8:7946 joined cluster 'shop' and knows ");
+    }
+
+    @Test
+    void onePortIsEnoughForApplicationsWithAnAddressEach() {
+        List<Machine> machines = List.of(on("10.0.0.8"), on("10.0.0.9"));
+        machines.forEach(it -> it.allowOnly("udp dport 7946", "tcp dport { 7946, 8080 }"));
+        machines.get(0).run(CREATE_KEY);
+
+        List<Server> orders = machines.stream()
+                .map(it -> it.startApplication("orders", Set.of(STARTER), text("cluster: shop"), "calls: orders"))
+                .toList();
+
+        orders.get(0).awaitAnswersFrom("http://10.0.0.8", "http://10.0.0.9");
     }
 }

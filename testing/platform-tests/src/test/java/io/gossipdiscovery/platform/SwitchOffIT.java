@@ -27,6 +27,7 @@ class SwitchOffIT {
     private static final String NAMESPACE = "shop-team";
     private static final String OFF = "ENABLED=false";
     private static final String ON = "ENABLED-";
+    private static final String FIRST_ON = "READYSEEDS=";
 
     private final GuideBlocks guide = new GuideBlocks(SwitchOffIT.class);
 
@@ -64,7 +65,7 @@ class SwitchOffIT {
             }
             int allOn = settle(traffic);
 
-            run(shop, ON, "stock");
+            run(shop, FIRST_ON, "stock");
             run(shop, ON, "checkout");
             int end = settle(traffic);
 
