@@ -48,6 +48,20 @@
             <artifactId>processes</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- Makes Maven build gossip.jar first. -->
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>gossip-discovery-cli</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
         <!-- Not part of shop.jar. Only one of the images adds it, see Image. -->
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
