@@ -379,6 +379,13 @@ final class Cluster implements AutoCloseable {
                 == instances);
     }
 
+    /** Members open their lifelines only after a burst of joins. Until then, a crash looks like a lost machine. */
+    void awaitLifelines() {
+        await(node -> members.values().stream()
+                .filter(Node::isRunning)
+                .allMatch(it -> it.diagnostics().counters().get("lifelines.opened") > 0));
+    }
+
     /** Waits until the application knows that all live members have the same view. */
     void awaitAgreement() {
         await(node -> {

@@ -42,7 +42,7 @@ class Pictures {
             cluster.announce("orders-20", InstanceStatus.STARTING);
             cluster.announce("orders-8", InstanceStatus.DRAINING);
             browser.await("h1", "orders rollout to 2.4.0: 7 of 11 done.");
-            cluster.awaitAgreement();
+            cluster.awaitLifelines();
 
             cluster.kill("stock-5");
             browser.await("h1", "stock-5 has crashed");
