@@ -2,6 +2,7 @@ package io.gossipdiscovery.publishing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -131,6 +132,7 @@ class SwapIT {
                 4,
                 "without-consul",
                 starter + GUIDE.block("validation").text());
+        write(release, Kind.MVC, 4, "consul-config", starter + dependencies("spring-cloud-starter-consul-config"));
         String modules = Stream.of(projects.toFile().list())
                 .sorted()
                 .map(it -> "<module>" + it + "</module>")
@@ -190,6 +192,33 @@ class SwapIT {
                 .anyMatch(it -> it.endsWith(".ValidationAutoConfiguration"))
                 .anyMatch(it -> it.startsWith("sent "));
         assertThat(differences(before, after)).isEmpty();
+    }
+
+    @Test
+    void anOutageOfConsulTakesAnInstanceOutOnlyIfItsIndicatorIsInTheHealthGroup() throws Exception {
+        String allIndicators = GUIDE.block("health-group").text();
+        String withoutConsul = allIndicators + GUIDE.block("exclude: consul").text();
+
+        awaitStatusWhileConsulIsDown(allIndicators, "DOWN");
+        awaitStatusWhileConsulIsDown(withoutConsul, "UP");
+    }
+
+    private static void awaitStatusWhileConsulIsDown(String yaml, String status) throws Exception {
+        Path project = project(Kind.MVC, 4, "consul-config");
+        Path properties = Files.writeString(project.resolve("health.yaml"), yaml);
+        try (Program program = new Program(
+                project,
+                "--spring.config.additional-location=" + properties.toUri(),
+                "--spring.config.import=optional:consul:127.0.0.1:1",
+                "--spring.application.name=shop",
+                "--echo=none",
+                "--gossip.discovery.bind.port=0",
+                "--gossip.discovery.seeds=",
+                "--management.endpoints.web.exposure.include=health,serviceregistry")) {
+            await().atMost(Program.LIMIT)
+                    .untilAsserted(() ->
+                            assertThat(program.get("/actuator/serviceregistry")).contains(status));
+        }
     }
 
     @Test
