@@ -54,7 +54,7 @@ class GatewayMigrationTest {
 
         int successor = Integer.parseInt(Applications.port(applications.start("orders", ShopApplication.class)));
         former.close();
-        // The short drain of a test does not ensure that a late gateway has learned of the replacement.
+        // Tests use a short drain, so the gateway may not know of the replacement yet.
         GossipDiscovery node = advised.getBean(GossipNode.class).discovery();
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(node.select("orders").instances())

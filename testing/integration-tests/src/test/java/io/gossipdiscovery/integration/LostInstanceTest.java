@@ -40,7 +40,7 @@ class LostInstanceTest {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(20);
 
-    /** Is shorter than the limit of {@link ChildProcess#run}, which would discard the output. */
+    /** The scenario must end before {@link ChildProcess#run} times out, because that discards its output. */
     private static final Duration SCENARIO_LIMIT = Duration.ofMinutes(9);
 
     private static final List<String> UNSHARE = List.of("unshare", "--net", "--map-root-user");
