@@ -19,13 +19,19 @@ import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.NodeMetadata;
+import io.gossipdiscovery.routing.Candidate;
+import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +45,7 @@ import org.springframework.cloud.client.ServiceInstance;
 class InstanceListMergerTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    private final InstanceLifetimes seen = new InstanceLifetimes();
+    private InstanceLifetimes seen = new InstanceLifetimes();
     private InstanceListMerger merge = new InstanceListMerger(seen, false);
     private List<Member> members = List.of();
     private long nowNanos;
@@ -107,6 +113,75 @@ class InstanceListMergerTest {
             assertThat(hosts(their(1, "a"), their(2, "b"))).containsExactly("10.0.0.3");
             nowNanos += Duration.ofMinutes(5).toNanos();
             gossip(member(3, "c", UP));
+        }
+    }
+
+    /**
+     * Instances start, drain and stop in a random order, and the other registry catches up only now and then. The
+     * control is that registry's own list, of which a caller can use the instances that are still up.
+     */
+    @Test
+    void howeverFarTheOtherRegistryLagsCallsGoOnlyToInstancesThatAreUp() {
+        for (int seed = 1; seed <= 200; seed++) {
+            Random random = new Random(seed);
+            seen = new InstanceLifetimes();
+            merge = new InstanceListMerger(seen, true);
+            nowNanos = 0;
+            Map<Integer, InstanceStatus> machines = new TreeMap<>(Map.of(1, UP, 2, UP));
+            List<Integer> listed = List.of(1, 2);
+            int lastMachine = 2;
+            for (int step = 0; step < 40; step++) {
+                gossip(machines.entrySet().stream()
+                        .map(it -> member(it.getKey(), "id-" + it.getKey(), it.getValue()))
+                        .toArray(Member[]::new));
+                List<Integer> up = machines.keySet().stream()
+                        .filter(it -> machines.get(it) == UP)
+                        .toList();
+                if (random.nextInt(10) == 0) {
+                    listed = up;
+                }
+                if (!up.isEmpty()) {
+                    assertCallsReach(up, listed, "seed " + seed + ", step " + step);
+                }
+
+                nowNanos += random.nextInt(random.nextBoolean() ? 10 : 600) * SECOND;
+                if (machines.size() <= random.nextInt(6)) {
+                    machines.put(++lastMachine, random.nextBoolean() ? STARTING : UP);
+                } else {
+                    int machine = List.copyOf(machines.keySet()).get(random.nextInt(machines.size()));
+                    switch (machines.remove(machine)) {
+                        case STARTING -> machines.put(machine, UP);
+                        case UP -> machines.compute(machine, (key, none) -> random.nextBoolean() ? DRAINING : null);
+                        default -> {}
+                    }
+                }
+            }
+        }
+    }
+
+    /** Checks both the discovery client's list and the load balancer's first choice. */
+    private void assertCallsReach(List<Integer> up, List<Integer> listed, String scenario) {
+        ServiceInstance[] theirs =
+                listed.stream().map(it -> at("10.0.0." + it, "id-" + it)).toArray(ServiceInstance[]::new);
+        List<String> working = up.stream().map(it -> "10.0.0." + it).toList();
+        List<String> control = Stream.of(theirs)
+                .map(ServiceInstance::getHost)
+                .filter(working::contains)
+                .toList();
+        List<Candidate<ServiceInstance>> candidates = candidates(theirs);
+        Comparator<Candidate<?>> order = Comparator.<Candidate<?>, Priority>comparing(Candidate::priority)
+                .thenComparing(Candidate::rank);
+        List<String> firstChoice = candidates.stream()
+                .filter(it -> order.compare(it, Collections.min(candidates, order)) == 0)
+                .map(it -> it.instance().getHost())
+                .toList();
+
+        for (List<String> called : List.of(hosts(theirs), firstChoice)) {
+            assertThat(called)
+                    .as("%s: %s are up, and the other registry lists %s", scenario, up, listed)
+                    .isNotEmpty()
+                    .isSubsetOf(working)
+                    .containsAll(control);
         }
     }
 
@@ -298,10 +373,14 @@ class InstanceListMergerTest {
     }
 
     private List<String> priorities(ServiceInstance... theirs) {
-        InstanceMatcher index = new InstanceMatcher(Router.create().select(catalog(), "stock"));
-        return merge.candidates("STOCK", index, List.of(theirs), nowNanos).stream()
+        return candidates(theirs).stream()
                 .map(it -> it.instance().getHost() + " " + it.priority())
                 .toList();
+    }
+
+    private List<Candidate<ServiceInstance>> candidates(ServiceInstance... theirs) {
+        InstanceMatcher index = new InstanceMatcher(Router.create().select(catalog(), "stock"));
+        return merge.candidates("STOCK", index, List.of(theirs), nowNanos);
     }
 
     private List<String> hosts(ServiceInstance... theirs) {
