@@ -3,9 +3,8 @@ package io.gossipdiscovery.spring.internal.actuator;
 import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,6 +15,7 @@ import org.springframework.boot.actuate.endpoint.SanitizableData;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.io.ApplicationResourceLoader;
 import org.springframework.core.env.Environment;
 
 /**
@@ -72,9 +72,9 @@ public final class KeySanitizer implements SanitizingFunction, AopInfrastructure
         binder.bind(PREFIX + ".security.key-file", String.class).ifBound(this::readFile);
     }
 
-    private void readFile(String file) {
+    private void readFile(String location) {
         try {
-            addKeys(Files.readString(Path.of(file)));
+            addKeys(ApplicationResourceLoader.get().getResource(location).getContentAsString(StandardCharsets.UTF_8));
         } catch (IOException | InvalidPathException e) {
             // Ignore an unreadable key file, because the node already reports it.
         }

@@ -119,12 +119,13 @@ class EncryptionTest {
         assertThat((List<?>) health(alsoReady).get("keys")).hasSize(2);
     }
 
-    @Test
-    void keysFromAFileAreHiddenEvenIfGossipIsSwitchedOff() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"%s", "file:%s", "classpath:test.key"})
+    void keysFromAFileAreHiddenEvenIfGossipIsSwitchedOff(String location) throws IOException {
         ConfigurableApplicationContext context = applications.start(
                 "shop",
                 "gossip.discovery.enabled=false",
-                "gossip.discovery.security.key-file=" + writeKeys(KEY),
+                "gossip.discovery.security.key-file=" + location.formatted(writeKeys(KEY)),
                 "mounted.secret=" + KEY, // as from spring.config.import=configtree:
                 "management.endpoints.web.exposure.include=env",
                 "management.endpoint.env.show-values=always");
