@@ -162,6 +162,7 @@ class ClusterPageIT {
     void theExplanationOfADeathBeginsAfterTheLastRecovery() {
         cluster.start("stock", "1.0.0", 1, 3);
         cluster.awaitCallable(4);
+        cluster.awaitLifelines();
         browser.open(cluster.url("/actuator/gossip?show=stock-1"));
         cluster.cutOff("stock-1");
         browser.await("aside .steps", "Suspect.");

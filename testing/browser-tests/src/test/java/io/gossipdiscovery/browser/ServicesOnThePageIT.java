@@ -50,6 +50,7 @@ class ServicesOnThePageIT {
         cluster.start("stock", "1.0.0", 1, 1);
         browser.await("main:not(:has(#problems)) " + AMBER, "gateway calls custmers");
 
+        cluster.awaitLifelines();
         cluster.kill("customers-2");
         browser.await(CALM, "customers-2 has crashed");
         browser.click("h1 button");
