@@ -33,7 +33,7 @@ class TroubleshootingGuideIT extends GuideWalkthrough {
                 "{gossip.discovery.security.key-file: wrong.key, logging.file.name: orders.log}");
 
         machine.check(guide.block("Cannot exchange"));
-        shop.awaitOutput("Cannot exchange packets with 10.0.0.9:7946: it encrypts with another key");
+        shop.awaitOutput("Cannot exchange packets with 10.0.0.9: it encrypts with another key");
 
         machine.run("cat cluster.key > wrong.key");
         shop.awaitAnswersFrom("http://10.0.0.9");

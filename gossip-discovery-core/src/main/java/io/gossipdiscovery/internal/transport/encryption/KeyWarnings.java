@@ -19,7 +19,7 @@ public final class KeyWarnings {
 
     private final Logger log;
 
-    /** When each host was last warned about. Ignores the port, which differs for each TCP connection. */
+    /** When each host was last warned about. */
     private final Map<String, Long> warnedNanos = new ConcurrentHashMap<>();
 
     /**
@@ -33,7 +33,8 @@ public final class KeyWarnings {
     }
 
     /**
-     * Logs a key mismatch with a peer, unless one was logged for that host recently.
+     * Logs a key mismatch with a peer, unless one was logged for that host recently. The warning
+     * omits the port, because the source port of a TCP connection is not the peer's gossip port.
      *
      * @param ownKey id of the key that this node uses, 0 for none
      * @param otherKey id of the key that the other node uses, 0 for none
@@ -44,7 +45,7 @@ public final class KeyWarnings {
         }
         warnedNanos.values().removeIf(last -> nowNanos - last >= REPEAT_NANOS);
         if (warnedNanos.size() < MAX_HOSTS && warnedNanos.putIfAbsent(other.host(), nowNanos) == null) {
-            log.warn("Cannot exchange packets with {}: {}", other, text(ownKey, otherKey));
+            log.warn("Cannot exchange packets with {}: {}", other.host(), text(ownKey, otherKey));
         }
     }
 

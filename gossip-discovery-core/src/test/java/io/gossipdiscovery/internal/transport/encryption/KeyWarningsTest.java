@@ -36,6 +36,15 @@ class KeyWarningsTest {
     }
 
     @Test
+    void theSourcePortOfAConnectionIsNotNamedAsThePeersPort() {
+        warnings.keysDiffer(OTHER.withPort(45515), 1, 2, 0);
+
+        assertThat(lines)
+                .singleElement()
+                .satisfies(it -> assertThat(it.getArgumentArray()[0]).hasToString("10.0.0.8"));
+    }
+
+    @Test
     void twoProjectsWithoutAKeyDoNotWarnOfEachOther() {
         warnings.keysDiffer(OTHER, 0, 0, 0);
 
