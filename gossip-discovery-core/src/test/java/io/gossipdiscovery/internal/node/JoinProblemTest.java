@@ -106,7 +106,7 @@ class JoinProblemTest {
         assertThat(node.joinProblem(before)).isEmpty();
 
         seed.close();
-        await("the seed is dead").until(() -> node.view.peers() == 0);
+        await("the seed is dead").until(() -> !isLive(seed, node));
 
         assertThat(node.joinProblem(before + PeerSearch.LOSS.toNanos() - 1)).isEmpty();
         Problem problem = afterLoss(node).orElseThrow();
@@ -115,7 +115,7 @@ class JoinProblemTest {
                 .contains("New instances cannot join", address(seed).toString());
 
         start(CONFIG.bind("127.0.0.1", address(seed).port()));
-        await("the seed is back").until(() -> node.view.peers() == 1);
+        await("the seed is back").until(() -> isLive(seed, node));
         assertThat(node.joinProblem(System.nanoTime())).isEmpty();
     }
 
@@ -147,6 +147,14 @@ class JoinProblemTest {
         await("the node joins").until(() -> node.joined().isDone());
 
         assertThat(afterLoss(node)).isEmpty();
+    }
+
+    /** The rule for lost seeds reads the members, which are published after the number of peers. */
+    private static boolean isLive(Node seed, Node observer) {
+        return observer.view
+                .member(address(seed))
+                .filter(it -> it.status().isLive())
+                .isPresent();
     }
 
     private static Optional<Problem> afterLoss(Node node) {
