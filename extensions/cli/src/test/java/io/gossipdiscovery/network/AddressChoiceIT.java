@@ -11,6 +11,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.BiPredicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -177,6 +178,49 @@ class AddressChoiceIT {
         awaitInstanceAt("fd00::1", "fd00::2");
     }
 
+    @Test
+    void aNodeWhoseMachineGetsAnotherAddressRegistersAgainThroughItsSeed() {
+        ip(node, "address add 10.1.0.2/24 dev cluster");
+        startPeer("10.1.0.1");
+        startNode("--seed=10.1.0.1");
+        awaitInstanceAt("10.1.0.1", "10.1.0.2");
+
+        ip(node, "address delete 10.1.0.2/24 dev cluster", "address add 10.1.0.3/24 dev cluster");
+
+        awaitLog("its instances to 10.1.0.3 (was 10.1.0.2)");
+        awaitOnlyInstanceAt("10.1.0.3");
+    }
+
+    @Test
+    void aNodeWithoutSeedsFindsItsNextAddressThroughAMember() {
+        addPublicAndPrivateNetwork();
+        startNode();
+        startPeer("10.1.0.1", "--seed=10.1.0.2");
+        awaitInstanceAt("10.1.0.1", "10.1.0.2");
+
+        ip(node, "address delete 10.1.0.2/24 dev cluster", "address add 10.1.0.3/24 dev cluster");
+
+        awaitLog("its instances to 10.1.0.3 (was 10.1.0.2)");
+        awaitOnlyInstanceAt("10.1.0.3");
+    }
+
+    /** The device {@code cluster} stands in for the VPN. Without it, the default route leads nowhere. */
+    @Test
+    void aNodeTakesNoAddressThatReachesNobodyWhileItsVpnIsDown() {
+        addPublicAndPrivateNetwork();
+        startPeer("10.1.0.1");
+        startNode("--seed=10.1.0.1");
+        awaitInstanceAt("10.1.0.1", "10.1.0.2");
+
+        ip(node, "address delete 10.1.0.2/24 dev cluster");
+        awaitLog("looks for another one that reaches a seed or a member");
+        ip(node, "address add 10.1.0.3/24 dev cluster");
+
+        awaitLog("its instances to 10.1.0.3 (was 10.1.0.2)");
+        awaitOnlyInstanceAt("10.1.0.3");
+        assertThat(log).doesNotContain("its instances to 198.51.100.2");
+    }
+
     /** A node of another cluster stands in for the program that has the default port. */
     @Test
     void aNodeThatStaysAloneSaysThatTheDefaultPortIsInUse() {
@@ -233,15 +277,26 @@ class AddressChoiceIT {
     }
 
     private void awaitInstanceAt(String peerHost, String host) {
+        awaitCalled(peerHost, host, List::contains);
+    }
+
+    private void awaitOnlyInstanceAt(String host) {
+        awaitCalled("10.1.0.1", host, (called, address) -> called.equals(List.of(address)));
+    }
+
+    private void awaitCalled(String peerHost, String host, BiPredicate<List<String>, String> condition) {
         List<String> services = peer.inside(gossip(List.of("services", "web", "--seed=" + Address.of(peerHost, 7946))));
         String address = Address.of(host, 7946).toString();
         RealCluster.await(
                 "the peer calls web at " + address,
-                () -> ChildProcess.run("", services)
-                        .output()
-                        .lines()
-                        .anyMatch(
-                                it -> it.startsWith("web") && it.split(" +")[2].equals(address) && it.endsWith("yes")),
+                () -> condition.test(
+                        ChildProcess.run("", services)
+                                .output()
+                                .lines()
+                                .filter(it -> it.startsWith("web") && it.endsWith("yes"))
+                                .map(it -> it.split(" +")[2])
+                                .toList(),
+                        address),
                 () -> ChildProcess.run("", services).output() + log);
     }
 

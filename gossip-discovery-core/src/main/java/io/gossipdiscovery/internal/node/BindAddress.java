@@ -58,10 +58,15 @@ final class BindAddress {
         } catch (BindConfig.UnusableAddressException e) {
             throw failure(e.reason(), null, "%s. %s", e.getMessage(), e.fix(""));
         }
-        isGuess = address.isWildcard() && bind.advertisedAddress().isBlank();
+        isGuess = isDetected();
         if (isGuess) {
             advertised = guess(config.seeds());
         }
+    }
+
+    /** Returns whether the settings leave the advertised address to the node. */
+    boolean isDetected() {
+        return address.isWildcard() && bind.advertisedAddress().isBlank();
     }
 
     private Address guess(List<String> seeds) {
@@ -110,6 +115,11 @@ final class BindAddress {
             sources = sameFamily;
         }
         isFamilyFixed |= !sources.isEmpty();
+        return moveToOneOf(sources);
+    }
+
+    /** Advertises the first of these addresses, unless the current one is among them. Returns whether it has changed. */
+    synchronized boolean moveToOneOf(List<Address> sources) {
         if (sources.isEmpty() || sources.contains(advertised)) {
             return false;
         }

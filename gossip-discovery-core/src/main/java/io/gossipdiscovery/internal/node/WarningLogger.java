@@ -83,7 +83,7 @@ final class WarningLogger implements SwimListener {
             log.info("Other nodes can reach {} now", view.self().address());
         } else {
             log.warn(
-                    "Other nodes cannot reach this node at {}, and stop calling its instances. If this machine has got another IP address, restart the application. Otherwise set advertise.address and advertise.port to where they can reach it, and open the port for UDP and TCP.{}",
+                    "Other nodes cannot reach this node at {}, and stop calling its instances. If this machine has got another IP address, a detected address follows it after 30 s. Otherwise set advertise.address and advertise.port to where they can reach it, and open the port for UDP and TCP.{}",
                     view.self().address(),
                     clientAdvice(view));
         }

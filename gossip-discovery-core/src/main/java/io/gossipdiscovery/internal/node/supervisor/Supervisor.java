@@ -56,6 +56,9 @@ public final class Supervisor {
          * so that the owner can pass the node's state to it.
          */
         void replaced();
+
+        /** Called after each check of the runtime, about every five seconds. Must not block. */
+        default void checked() {}
     }
 
     private final Owner owner;
@@ -137,6 +140,7 @@ public final class Supervisor {
                     // set.
                     Thread.interrupted();
                     checkProgress();
+                    owner.checked();
                 } else {
                     restart();
                 }

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
+import java.net.Socket;
 import java.net.SocketException;
+import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,6 +25,9 @@ public final class OwnAddresses {
      * them.
      */
     private static final List<Address> ANYWHERE = List.of(Address.of("203.0.113.1", 9), Address.of("2001:db8::1", 9));
+
+    /** How long an attempt to connect may take. The target then counts as unreachable. */
+    private static final int CONNECT_MILLIS = 1_000;
 
     private OwnAddresses() {}
 
@@ -60,6 +65,17 @@ public final class OwnAddresses {
                 .flatMap(it -> sourceOfRouteTo(it).stream())
                 .findFirst()
                 .or(OwnAddresses::firstAddress);
+    }
+
+    /** Connects to a TCP port, and returns the source address if that succeeds and other machines can use it. */
+    public static Optional<Address> sourceOfConnectionTo(Address target) {
+        // The socket of a channel uses no proxy, and an interrupt ends its wait.
+        try (Socket socket = SocketChannel.open().socket()) {
+            socket.connect(new InetSocketAddress(target.inet(), target.port()), CONNECT_MILLIS);
+            return Optional.of(Address.of(socket.getLocalAddress(), 1)).filter(OwnAddresses::isUsable);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     private static Optional<Address> sourceOfRouteTo(Address target) {
