@@ -16,8 +16,6 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -26,14 +24,13 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /**
  * Builds the {@link Instance} that this application registers, from its properties and its running
  * web servers. Thread-safe.
  */
 public final class OwnInstance implements ApplicationListener<ContextRefreshedEvent>, AopInfrastructureBean {
-    private static final Logger log = LoggerFactory.getLogger(OwnInstance.class);
-
     private final ApplicationContext context;
     private final NodeLifecycle node;
     private final Supplier<List<RegistrationCustomizer>> customizers;
@@ -145,7 +142,7 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
         }
         started = instance;
         instance = complete(instance);
-        warnIfUnreachable(instance);
+        requireReachable(instance, properties);
         return instance;
     }
 
@@ -192,20 +189,23 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
                 service, properties, context.getEnvironment(), node.address(), server, suffix);
     }
 
-    private void warnIfUnreachable(Instance instance) {
+    /** Refuses to list the node's address for a server that does not listen there, unless the application asks for it. */
+    private void requireReachable(Instance instance, GossipDiscoveryProperties properties) {
         Address own = server.address();
         Address self = node.address();
+        boolean isChosen = !isFromProperties
+                || StringUtils.hasText(properties.registration().host());
         if (own != null
                 && own.isLoopback()
                 && !self.isLoopback()
+                && !isChosen
                 && instance.host().equals(self.host())) {
-            log.warn(
-                    "The web server listens on {} only, but other applications will call {}. Remove"
-                            + " server.address, unless a proxy forwards these calls. If nobody calls"
-                            + " this application, set {}.registration.enabled to false.",
-                    own.host(),
-                    instance.host(),
-                    PREFIX);
+            throw new InvalidGossipPropertyException(
+                    "server.address",
+                    "is %s, which only this machine can reach, but other applications would call %s"
+                            .formatted(own.host(), self.host()),
+                    "Remove it. If a proxy forwards the calls, set %s.registration.host to its address. If nobody calls this application, set %s.registration.enabled to false."
+                            .formatted(PREFIX, PREFIX));
         }
     }
 
