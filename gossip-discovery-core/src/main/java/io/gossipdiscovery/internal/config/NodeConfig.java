@@ -44,9 +44,10 @@ public record NodeConfig(
         Map<Setting<?>, Object> tuning) {
 
     public NodeConfig {
-        if (cluster == null || cluster.isBlank() || Limits.utf8Length(cluster) > Limits.NAME_BYTES) {
+        if (cluster == null || cluster.isBlank() || Limits.utf8Length(cluster.strip()) > Limits.NAME_BYTES) {
             throw new IllegalArgumentException("cluster must be a name of 1 to " + Limits.NAME_BYTES + " bytes");
         }
+        cluster = Limits.cleanName("cluster", cluster);
         Objects.requireNonNull(bind, "bind");
         seeds = List.copyOf(seeds);
         labels = Limits.checkMetadata("labels", labels);
@@ -80,8 +81,8 @@ public record NodeConfig(
     }
 
     /**
-     * Sets the name of the cluster, 1 to 128 bytes. Nodes of other clusters are ignored. Default
-     * {@code default}.
+     * Sets the name of the cluster, 1 to 128 bytes. Nodes of other clusters are ignored. White space around the name is
+     * removed, and quotes or an unresolved placeholder are refused. Default {@code default}.
      */
     public NodeConfig cluster(String cluster) {
         return new NodeConfig(cluster, bind, seeds, labels, security, tuning);
@@ -106,7 +107,10 @@ public record NodeConfig(
      * Default none.
      */
     public NodeConfig labels(Map<String, String> labels) {
-        return new NodeConfig(cluster, bind, seeds, Limits.checkMetadata("labels", labels), security, tuning);
+        Map<String, String> clean = new HashMap<>(labels);
+        clean.computeIfPresent(NodeMetadata.REGION, Limits::cleanName);
+        clean.computeIfPresent(NodeMetadata.ZONE, Limits::cleanName);
+        return new NodeConfig(cluster, bind, seeds, Limits.checkMetadata("labels", clean), security, tuning);
     }
 
     /** Sets where the node listens, and where others find it. */

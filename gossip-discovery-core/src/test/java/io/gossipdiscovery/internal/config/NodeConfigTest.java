@@ -35,6 +35,27 @@ class NodeConfigTest {
     }
 
     @Test
+    void namesAreTrimmed() {
+        NodeConfig config =
+                NodeConfig.lan().cluster(" shop\r\n").labels(Map.of("zone", "a\n", "region", "eu ", "note", "as is "));
+
+        assertThat(config.cluster()).isEqualTo("shop");
+        assertThat(config.labels()).isEqualTo(Map.of("zone", "a", "region", "eu", "note", "as is "));
+    }
+
+    @Test
+    void aNameInQuotesOrWithAPlaceholderIsRefused() {
+        for (String name : List.of("\"shop\"", " 'shop'", "${CLUSTER}", "shop-$(STAGE)")) {
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> NodeConfig.lan().cluster(name))
+                    .withMessageContainingAll("cluster", name.strip());
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> NodeConfig.lan().labels(Map.of("zone", name)))
+                    .withMessageContainingAll("zone", name.strip());
+        }
+    }
+
+    @Test
     void labelsAreCheckedAtOnce() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> NodeConfig.lan().labels(Map.of("zone", "z".repeat(20_000))))

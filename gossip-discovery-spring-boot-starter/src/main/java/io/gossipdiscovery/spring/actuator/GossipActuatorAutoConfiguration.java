@@ -80,7 +80,7 @@ public final class GossipActuatorAutoConfiguration {
         GossipHealthIndicator gossipHealthIndicator(
                 NodeLifecycle node, StartupJoin join, GossipDiscoveryProperties properties) {
             return new GossipHealthIndicator(
-                    node, join, new Status(properties.health().isolatedStatus()));
+                    node, join, new Status(properties.health().isolatedStatus().strip()));
         }
 
         /**

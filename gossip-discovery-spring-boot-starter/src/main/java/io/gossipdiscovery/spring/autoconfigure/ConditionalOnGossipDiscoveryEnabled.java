@@ -1,11 +1,11 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
+import io.gossipdiscovery.spring.internal.properties.ConditionalOnSwitches;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 
 /**
  * Matches unless {@code gossip.discovery.enabled} or {@code spring.cloud.discovery.enabled} is
@@ -16,8 +16,5 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
-@ConditionalOnProperty(
-        name = {"gossip.discovery.enabled", "spring.cloud.discovery.enabled"},
-        havingValue = "true",
-        matchIfMissing = true)
+@ConditionalOnSwitches({"gossip.discovery.enabled", "spring.cloud.discovery.enabled"})
 public @interface ConditionalOnGossipDiscoveryEnabled {}

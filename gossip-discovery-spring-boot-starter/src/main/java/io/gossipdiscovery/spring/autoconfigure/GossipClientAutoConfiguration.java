@@ -8,6 +8,7 @@ import io.gossipdiscovery.spring.internal.actuator.ClientHealthIndicator;
 import io.gossipdiscovery.spring.internal.node.ClientNode;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
 import io.gossipdiscovery.spring.internal.properties.ClientModeCheck;
+import io.gossipdiscovery.spring.internal.properties.DurationUnitCheck;
 import io.gossipdiscovery.spring.internal.properties.LoadBalancerSwitch;
 import io.gossipdiscovery.spring.internal.properties.UnknownPropertiesCheck;
 import io.gossipdiscovery.spring.internal.serviceregistry.OwnInstance;
@@ -20,13 +21,13 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Lazy;
@@ -40,7 +41,7 @@ import org.springframework.core.env.Environment;
  */
 @AutoConfiguration(before = GossipDiscoveryAutoConfiguration.class)
 @ConditionalOnGossipDiscoveryEnabled
-@ConditionalOnProperty(name = "gossip.discovery.mode", havingValue = "client")
+@Conditional(OnClientModeCondition.class)
 public final class GossipClientAutoConfiguration {
     @Bean("gossip.clientModeCheck")
     @ConditionalOnMissingBean
@@ -56,6 +57,7 @@ public final class GossipClientAutoConfiguration {
             ObjectProvider<UnknownPropertiesCheck> check,
             ObjectProvider<SeedSource> seeds) {
         check.ifAvailable(UnknownPropertiesCheck::run);
+        DurationUnitCheck.run(environment);
         LoadBalancerSwitch.requireIfConfigured(environment);
         return new ClientNode(properties, seeds.orderedStream().toList());
     }
@@ -74,7 +76,13 @@ public final class GossipClientAutoConfiguration {
     SmartInitializingSingleton gossipDiscoveryReady(
             ApplicationContext context,
             GossipDiscoveryProperties properties,
+            ClientNode client,
+            ObjectProvider<UnknownPropertiesCheck> check,
             ObjectProvider<QueryHandler<?>> handlers) {
+        // If the property for the seeds is misspelled, only the key shows that the cluster is elsewhere.
+        if (!client.isLoopback() || properties.security().hasKey()) {
+            check.ifAvailable(UnknownPropertiesCheck::requireAllKnown);
+        }
         if (handlers.iterator().hasNext()) {
             throw ClientModeCheck.refusal("the exchange of events", "a QueryHandler");
         }
@@ -109,7 +117,9 @@ public final class GossipClientAutoConfiguration {
         ClientHealthIndicator gossipHealthIndicator(
                 ClientNode client, StartupJoin join, GossipDiscoveryProperties properties) {
             return new ClientHealthIndicator(
-                    client, join, new Status(properties.health().isolatedStatus()));
+                    client,
+                    join,
+                    new Status(properties.health().isolatedStatus().strip()));
         }
     }
 }

@@ -64,7 +64,8 @@ public final class GossipFallbackAutoConfiguration {
     SwitchedOffNode gossipSwitchedOffNode(Environment environment) {
         return new SwitchedOffNode(Binder.get(environment)
                 .bind("gossip.discovery.cluster", String.class)
-                .orElse("default"));
+                .orElse("default")
+                .strip());
     }
 
     @Bean

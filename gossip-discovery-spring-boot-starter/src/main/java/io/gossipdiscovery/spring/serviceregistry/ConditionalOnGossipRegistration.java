@@ -1,11 +1,11 @@
 package io.gossipdiscovery.spring.serviceregistry;
 
+import io.gossipdiscovery.spring.internal.properties.ConditionalOnSwitches;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Conditional;
 
 /**
@@ -16,12 +16,9 @@ import org.springframework.context.annotation.Conditional;
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 @Conditional(OnRegistrationCondition.class)
-@ConditionalOnProperty(
-        name = {
-            "gossip.discovery.registration.enabled",
-            "spring.cloud.service-registry.enabled",
-            "spring.cloud.service-registry.auto-registration.enabled"
-        },
-        havingValue = "true",
-        matchIfMissing = true)
+@ConditionalOnSwitches({
+    "gossip.discovery.registration.enabled",
+    "spring.cloud.service-registry.enabled",
+    "spring.cloud.service-registry.auto-registration.enabled"
+})
 @interface ConditionalOnGossipRegistration {}

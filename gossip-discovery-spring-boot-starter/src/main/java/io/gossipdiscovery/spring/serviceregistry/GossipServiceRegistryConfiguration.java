@@ -4,6 +4,7 @@ import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.spring.internal.node.ClientNode;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
+import io.gossipdiscovery.spring.internal.properties.ConditionalOnSwitches;
 import io.gossipdiscovery.spring.internal.properties.LeftoverProperties;
 import io.gossipdiscovery.spring.internal.properties.OldRegistryOptOutCheck;
 import io.gossipdiscovery.spring.internal.serviceregistry.OwnInstance;
@@ -13,7 +14,6 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
@@ -43,7 +43,7 @@ public final class GossipServiceRegistryConfiguration {
     @Bean
     @Fallback
     @ConditionalOnMissingBean
-    @ConditionalOnProperty(name = "spring.cloud.service-registry.enabled", havingValue = "true", matchIfMissing = true)
+    @ConditionalOnSwitches("spring.cloud.service-registry.enabled")
     GossipServiceRegistry gossipServiceRegistry(NodeLifecycle node) {
         return new GossipServiceRegistry(node);
     }
@@ -80,10 +80,10 @@ public final class GossipServiceRegistryConfiguration {
     @Bean
     @Fallback
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-    @ConditionalOnProperty(
-            name = {"spring.cloud.service-registry.enabled", "spring.cloud.service-registry.auto-registration.enabled"},
-            havingValue = "true",
-            matchIfMissing = true)
+    @ConditionalOnSwitches({
+        "spring.cloud.service-registry.enabled",
+        "spring.cloud.service-registry.auto-registration.enabled"
+    })
     GossipRegistration gossipRegistration(
             GossipDiscoveryProperties properties, OwnInstance own, NodeLifecycle node, ApplicationContext context) {
         if (context.getBeanNamesForType(GossipAutoServiceRegistration.class).length == 0) {

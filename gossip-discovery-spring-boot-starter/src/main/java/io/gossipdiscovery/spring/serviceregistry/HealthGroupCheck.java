@@ -73,7 +73,7 @@ final class HealthGroupCheck extends StatusCheck {
         this.announce = announce;
         this.endpoint = endpoint;
         this.groups = groups;
-        this.name = Objects.requireNonNullElse(name, DEFAULT_GROUP);
+        this.name = Objects.requireNonNullElse(name, DEFAULT_GROUP).strip();
         this.isExplicit = name != null && !name.isBlank();
     }
 

@@ -30,7 +30,7 @@ class ManifestsIT {
         traffic.stopAndAssertNoneFailed();
     }
 
-    /** A misspelled setting causes only a warning, so no other test would notice it. */
+    /** A misspelled setting stops the start, and the log names it. */
     @Test
     void theApplicationKnowsEachSettingOfTheManifest(Shop shop) {
         String log = shop.namespace().kubectl("logs", shop.awaitOrders().get(0));

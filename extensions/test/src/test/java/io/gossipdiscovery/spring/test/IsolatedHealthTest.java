@@ -16,7 +16,7 @@ import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 /** Health of an application that loses the connection to all other nodes. */
 @SpringBootTest(
         webEnvironment = WebEnvironment.NONE,
-        properties = "gossip.discovery.health.isolated-status=OUT_OF_SERVICE")
+        properties = "gossip.discovery.health.isolated-status=OUT_OF_SERVICE ") // the space is ignored
 @GossipTest(nodes = 3)
 @Tag("slow")
 @Tag("boot3")

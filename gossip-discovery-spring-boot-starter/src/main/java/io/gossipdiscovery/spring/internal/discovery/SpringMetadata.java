@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
+import io.gossipdiscovery.model.Instance;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,12 +28,15 @@ public final class SpringMetadata {
     private SpringMetadata() {}
 
     /**
-     * Throws an {@link IllegalArgumentException} if the metadata has a {@code cors} entry or a
-     * weight above {@link #MAX_WEIGHT}.
+     * Throws an {@link IllegalArgumentException} if the metadata has a {@code cors} entry, a
+     * weight above {@link #MAX_WEIGHT}, or an unreadable value for {@link Instance#PROBE}.
      */
     public static void check(Map<String, String> metadata) {
         if (isTooHeavy(metadata)) {
             throw new IllegalArgumentException("the metadata weight is more than " + MAX_WEIGHT);
+        }
+        if (!metadata.getOrDefault(Instance.PROBE, "").matches("(?i)\\s*(true|yes|on|1|false|no|off|0|)\\s*")) {
+            throw new IllegalArgumentException("the metadata " + Instance.PROBE + " is neither true nor false");
         }
         if (metadata.containsKey(CORS)) {
             throw new IllegalArgumentException(

@@ -35,11 +35,11 @@ public final class FallbackTemplate {
         if (template == null || template.isBlank() || !SERVICE.matcher(name).matches()) {
             return Optional.empty();
         }
-        if (!WITHOUT_PATH.matcher(template).matches()) {
+        if (!WITHOUT_PATH.matcher(template.strip()).matches()) {
             throw malformed();
         }
         try {
-            URI url = new URI(template.replace("{service}", name)).parseServerAuthority();
+            URI url = new URI(template.strip().replace("{service}", name)).parseServerAuthority();
             boolean isSecure = url.getScheme().equals("https");
             int port = url.getPort() > 0 ? url.getPort() : isSecure ? 443 : 80;
             String host = url.getHost().replaceAll("[\\[\\]]", "");

@@ -23,9 +23,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
 /**
- * Fails the startup if a security property would have no effect. Other unknown properties cause only a
- * warning, because applications with different versions of this library often share their
- * configuration.
+ * Fails the startup if a security property would have no effect. Other unknown properties cause only a warning on
+ * loopback, and while gossip is switched off.
  *
  * <p>Spring runs this check before it creates the application's beans, even with lazy
  * initialization. If a bean needs the node earlier, the check runs then.
@@ -77,17 +76,24 @@ public final class UnknownPropertiesCheck
                         it.source());
             }
         }
-        refuse(unbound.stream().filter(UnboundProperty::looksLikeSecurity).toList());
+        refuse(
+                unbound.stream().filter(UnboundProperty::looksLikeSecurity).toList(),
+                "looks like a security property, but there is no property with this name. The application would run without the protection that it is meant to give");
         requireNoKeyInMetadata(context.getEnvironment());
         hasPassed = true;
     }
 
-    private static void refuse(List<UnboundProperty> security) {
-        if (!security.isEmpty()) {
+    /** Fails if any property is unknown. Beyond loopback, a misspelled name would leave a ready node without its cluster. */
+    public void requireAllKnown() {
+        refuse(UnboundProperty.findIn(context.getEnvironment()), "is not a property of this version");
+    }
+
+    private static void refuse(List<UnboundProperty> unknown, String problem) {
+        if (!unknown.isEmpty()) {
             throw new InvalidGossipPropertyException(
-                    security.get(0).name(),
-                    "looks like a security property, but there is no property with this name. The application would run without the protection that it is meant to give",
-                    security.stream()
+                    unknown.get(0).name(),
+                    problem,
+                    unknown.stream()
                             .map(it -> "In \"%s\", correct or remove %s.".formatted(it.source(), it.name()))
                             .collect(Collectors.joining(System.lineSeparator())));
         }

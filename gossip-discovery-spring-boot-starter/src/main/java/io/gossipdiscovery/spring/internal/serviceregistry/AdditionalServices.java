@@ -42,8 +42,8 @@ public final class AdditionalServices {
                         "is " + service.port() + ", which is not a port",
                         "Write the port of the service, 1 to 65535.");
             }
-            String id = StringUtils.hasText(service.id()) ? service.id() : main.id();
-            String scheme = service.scheme().toLowerCase(Locale.ROOT);
+            String id = StringUtils.hasText(service.id()) ? service.id().strip() : main.id();
+            String scheme = service.scheme().strip().toLowerCase(Locale.ROOT);
             Map<String, String> metadata = new TreeMap<>(service.metadata());
             metadata.put(GossipServiceInstance.SCHEME, scheme);
             GossipRegistration registration = checked(

@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.internal.serviceregistry;
 import static io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException.checked;
 import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 
+import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.common.UrlParts;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -11,6 +12,7 @@ import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.properties.RegistrationProperties.Scheme;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -50,11 +52,17 @@ final class ApplicationInstance {
         Integer port = properties.registration().port();
         Instance instance = checked(
                 PREFIX + ".instance-id",
-                () -> Instance.of(service, id, host(properties, node, server), port == null ? server.port() : port));
+                () -> Instance.of(
+                        service,
+                        Limits.cleanName("the id", id),
+                        host(properties, node, server),
+                        port == null ? server.port() : port));
         return checked(
                 PREFIX + ".metadata",
                 () -> instance.withSecure(isSecure(properties, server))
-                        .withVersion(environment.getProperty("spring.application.version", ""))
+                        .withVersion(environment
+                                .getProperty("spring.application.version", "")
+                                .strip())
                         .withMetadata(metadata(properties, properties.metadata())));
     }
 
@@ -70,21 +78,22 @@ final class ApplicationInstance {
         if (StringUtils.hasText(properties.zone())) {
             metadata.putIfAbsent(ZONE, properties.zone());
         }
+        List.of(REGION, ZONE, Instance.PROBE).forEach(it -> metadata.computeIfPresent(it, Limits::cleanName));
         SpringMetadata.check(metadata);
         return metadata;
     }
 
     /**
-     * Checks that callers can use the name as the host of a URI, and returns it.
+     * Checks that callers can use the name as the host of a URI, and returns it without white space around it.
      *
      * @param property the property that supplied the name, for the error message
      * @throws InvalidGossipPropertyException if the name is missing or is not a valid host
      */
     static String requireHost(String property, @Nullable String name) {
-        if (name == null || !UrlParts.isServiceName(name)) {
+        if (name == null || !UrlParts.isServiceName(name.strip())) {
             throw notAHost(property, name);
         }
-        return name;
+        return name.strip();
     }
 
     private static InvalidGossipPropertyException notAHost(String property, @Nullable String name) {
@@ -126,7 +135,7 @@ final class ApplicationInstance {
             Address own = server.address();
             return own != null && isReachable(own, node) ? own.host() : node.host();
         }
-        String host = given.indexOf(':') >= 0 ? given.replaceFirst("^\\[(.*)]$", "$1") : given;
+        String host = given.strip().replaceFirst("^\\[(.*:.*)]$", "$1");
         if (!UrlParts.isHost(host)) {
             throw notAHost(HOST, given);
         }
