@@ -199,8 +199,8 @@ public final class ConfigMapping {
     private static void label(Map<String, String> labels, String name, @Nullable String value) {
         if (StringUtils.hasText(value)) {
             Map<String, String> label = Map.of(name, value);
-            labels.putAll(
-                    checked(PREFIX + "." + name, () -> NodeMetadata.first(label).labels()));
+            labels.putAll(checked(
+                    PREFIX + "." + name, () -> NodeConfig.lan().labels(label).labels()));
         }
     }
 
