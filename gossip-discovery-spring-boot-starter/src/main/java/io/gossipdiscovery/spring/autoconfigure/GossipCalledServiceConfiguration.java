@@ -4,6 +4,7 @@ import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
 import io.gossipdiscovery.spring.internal.loadbalancer.Balancers;
 import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
 import io.gossipdiscovery.spring.internal.loadbalancer.LoadBalancerDefaults;
+import io.gossipdiscovery.spring.internal.loadbalancer.OnServiceNameCondition;
 import io.gossipdiscovery.spring.internal.loadbalancer.SupplierCache;
 import io.gossipdiscovery.spring.internal.node.ClientNode;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
@@ -21,6 +22,7 @@ import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
@@ -43,12 +45,14 @@ public final class GossipCalledServiceConfiguration {
     /** The load balancer of the module for calls informs the node itself. */
     @Bean("gossip.calledService")
     @ConditionalOnMissingBean({Balancers.class, ClientNode.class})
+    @Conditional(OnServiceNameCondition.class)
     CalledService gossipCalledService(Environment environment, NodeLifecycle node) {
         return new CalledService(serviceOf(environment), node);
     }
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(MeterRegistry.class)
+    @Conditional(OnServiceNameCondition.class)
     static class MeterConfiguration {
 
         /** Spring Boot would apply a {@code MeterBinder} only in the application's own context. */

@@ -9,6 +9,7 @@ import io.gossipdiscovery.spring.calls.internal.loadbalancer.LoadBalancerPostPro
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.ServiceBalancer;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
+import io.gossipdiscovery.spring.internal.loadbalancer.OnServiceNameCondition;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -21,6 +22,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
@@ -31,6 +33,7 @@ import org.springframework.core.env.Environment;
  * @since 0.1.0
  */
 @Configuration(proxyBeanMethods = false)
+@Conditional(OnServiceNameCondition.class)
 public final class GossipLoadBalancerClientConfiguration {
 
     @Bean("gossip.loadBalancerPostProcessor")

@@ -2,6 +2,7 @@ package io.gossipdiscovery.internal.report.problems;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.common.Limits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -63,7 +64,7 @@ public final class MissingServiceTracker {
      * or not at all. This method takes no lock if the instance was found through gossip.
      */
     public void add(String service, Found found, Instant now) {
-        if (found == Found.BY_GOSSIP && tries.isEmpty()) {
+        if ((found == Found.BY_GOSSIP && tries.isEmpty()) || !Limits.canNameService(service)) {
             return;
         }
         String name = service.substring(0, Math.min(service.length(), MAX_NAME_LENGTH));

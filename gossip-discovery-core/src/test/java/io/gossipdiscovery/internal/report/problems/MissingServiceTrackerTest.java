@@ -45,9 +45,18 @@ class MissingServiceTrackerTest {
     }
 
     @Test
+    void aNameThatNoServiceCanHaveIsNotRecorded() {
+        for (String name : List.of("", "${db.password}", "two words", "a\nb", "x".repeat(129))) {
+            called.add(name, Found.NOWHERE, START);
+        }
+
+        assertThat(called.list(START)).isEmpty();
+    }
+
+    @Test
     void manyLongNamesNeedLimitedMemoryAndTheLatestStay() {
         for (int i = 0; i < 1000; i++) {
-            called.add(i + "x".repeat(1000), Found.NOWHERE, START.plusSeconds(i));
+            called.add(i + "x".repeat(120), Found.NOWHERE, START.plusSeconds(i));
         }
 
         assertThat(called.list(START.plusSeconds(1000)))
