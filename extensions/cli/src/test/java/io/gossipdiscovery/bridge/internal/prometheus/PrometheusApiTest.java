@@ -50,6 +50,15 @@ class PrometheusApiTest {
     }
 
     @Test
+    void aSecretOfTheMetadataIsMasked() {
+        bridge.register(Instance.of("orders", "a", "127.0.0.1", 80).withMetadata(Map.of("user.password", "hunter2")));
+
+        assertThat(bridge.get("/prometheus").body())
+                .contains("\"__meta_gossip_metadata_user_password\":\"******\"")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
     void aCrashedInstanceStaysForAWhileIfAnotherOneRuns() {
         try (Node other = Node.start(
                 bridge.node.config().seeds(bridge.node.self().address().toString()))) {
