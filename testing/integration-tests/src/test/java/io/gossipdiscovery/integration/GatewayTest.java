@@ -20,13 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.gateway.route.RouteLocator;
 import org.springframework.cloud.gateway.server.mvc.filter.BeforeFilterFunctions;
 import org.springframework.cloud.gateway.server.mvc.filter.LoadBalancerFilterFunctions;
 import org.springframework.cloud.gateway.server.mvc.handler.GatewayRouterFunctions;
@@ -45,7 +41,6 @@ class GatewayTest {
     private static final int CALLS = 20;
     private static final String WEBFLUX_GATEWAY = "spring.cloud.gateway.server.webflux.enabled=true";
     private static final String LOCATOR = "spring.cloud.gateway.server.webflux.discovery.locator.enabled=true";
-    private static final String ROUTES = "spring.cloud.gateway.server.webflux.routes";
     private static final String EJECT_FOR_LONG = "gossip.discovery.load-balancer.ejection-time=1m";
 
     private final Applications applications = new Applications();
@@ -78,50 +73,6 @@ class GatewayTest {
 
         await().atMost(LIMIT).until(() -> get(gateway, "shop").statusCode() == 200);
         assertThat(get(gateway, "shop").body()).isEqualTo(Applications.port(shop));
-    }
-
-    @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void aWrittenRouteThatTheLocatorHidesIsNamedOnce(CapturedOutput output) {
-        // The warning about "guard" can appear as soon as the gateway discovers itself, so the capture must
-        // begin before the gateway starts.
-        ConfigurableApplicationContext withRoutes = applications.start(
-                WebApplicationType.REACTIVE,
-                "gateway-with-routes",
-                Gateway.class,
-                WEBFLUX_GATEWAY,
-                LOCATOR,
-                ROUTES + "[0].id=with-filter",
-                ROUTES + "[0].uri=lb://hidden",
-                ROUTES + "[0].predicates[0]=Path=/hidden/api/**",
-                ROUTES + "[0].predicates[1]=Method=GET",
-                ROUTES + "[1].id=in-front",
-                ROUTES + "[1].uri=lb://first",
-                ROUTES + "[1].predicates[0]=Path=/first/**",
-                ROUTES + "[1].order=-1",
-                ROUTES + "[2].id=similar",
-                ROUTES + "[2].uri=lb://first",
-                ROUTES + "[2].predicates[0]=Path=/firstly/**",
-                ROUTES + "[3].id=guard",
-                ROUTES + "[3].uri=no://op",
-                ROUTES + "[3].predicates[0]=Path=/*/secret/**");
-        GossipDiscovery node = withRoutes.getBean(GossipNode.class).discovery();
-        for (String service : List.of("hidden", "first", "last")) {
-            node.register(Instance.of(service, service, "127.0.0.1", 1));
-            await().atMost(LIMIT)
-                    .until(() -> withRoutes
-                            .getBean(RouteLocator.class)
-                            .getRoutes()
-                            .any(it -> it.getId().endsWith("_" + service))
-                            .block());
-        }
-
-        await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(output)
-                        .contains("The route with-filter misses requests for /hidden/api/**")
-                        .containsOnlyOnce("The route with-filter")
-                        .containsOnlyOnce("The route guard misses requests for /*/secret/**")
-                        .doesNotContain("The route in-front", "The route similar"));
     }
 
     @Test

@@ -1,0 +1,77 @@
+package io.gossipdiscovery.spring.internal.loadbalancer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.springframework.cloud.gateway.handler.predicate.PathRoutePredicateFactory;
+import org.springframework.cloud.gateway.route.CachingRouteLocator;
+import org.springframework.cloud.gateway.route.Route;
+import org.springframework.cloud.gateway.route.RouteLocator;
+import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
+import org.springframework.web.server.ServerWebExchange;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * Makes the routes of the discovery locator decline a request that one of the application's own routes matches, unless
+ * that route is a catch-all. With Eureka, the two do not collide by default, because its names are in upper case.
+ *
+ * <p>Sorting the routes instead would change the order of the application's own, if a catch-all is not the last.
+ */
+public final class OwnRoutesFirst {
+    private static final Pattern ANY_PATH = Pattern.compile("/?(\\*\\*|\\{\\*\\w+})");
+
+    private final String locatorPrefix;
+    private final RouteLocator cached;
+
+    /**
+     * Wraps all routes of the gateway.
+     *
+     * @param locatorPrefix the start of the id of each route of the discovery locator
+     */
+    public OwnRoutesFirst(List<RouteLocator> sources, String locatorPrefix) {
+        this.locatorPrefix = locatorPrefix;
+        cached = new CachingRouteLocator(() -> Flux.fromIterable(sources)
+                .flatMapSequential(RouteLocator::getRoutes)
+                .map(it -> it.getId().startsWith(locatorPrefix) ? declining(it) : it));
+    }
+
+    /** Returns the routes, in the cache that the gateway refreshes. */
+    public RouteLocator routes() {
+        return cached;
+    }
+
+    private Route declining(Route route) {
+        return Route.async()
+                .id(route.getId())
+                .uri(route.getUri())
+                .order(route.getOrder())
+                .filters(route.getFilters())
+                .metadata(route.getMetadata())
+                .asyncPredicate(route.getPredicate().and(this::matchesNoOwnRoute))
+                .build();
+    }
+
+    private Mono<Boolean> matchesNoOwnRoute(ServerWebExchange exchange) {
+        return cached.getRoutes()
+                .filter(it -> !it.getId().startsWith(locatorPrefix) && !isCatchAll(it))
+                .concatMap(it -> matches(it, exchange))
+                .all(isMatch -> !isMatch);
+    }
+
+    /** Tests a route as the gateway does: the predicate {@code Weight} reads the id, and a failure is no match. */
+    private static Mono<Boolean> matches(Route route, ServerWebExchange exchange) {
+        exchange.getAttributes().put(ServerWebExchangeUtils.GATEWAY_PREDICATE_ROUTE_ATTR, route.getId());
+        return Mono.defer(() -> Mono.from(route.getPredicate().apply(exchange))).onErrorReturn(false);
+    }
+
+    private static boolean isCatchAll(Route route) {
+        List<String> paths = new ArrayList<>();
+        route.getPredicate().accept(it -> {
+            if (it.getConfig() instanceof PathRoutePredicateFactory.Config config) {
+                paths.addAll(config.getPatterns());
+            }
+        });
+        return paths.isEmpty() || paths.stream().anyMatch(ANY_PATH.asMatchPredicate());
+    }
+}
