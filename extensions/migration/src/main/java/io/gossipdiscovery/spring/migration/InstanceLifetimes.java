@@ -13,6 +13,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Remembers which instances with a {@link SharedInstanceId} gossip has listed, and when the live ones appeared. A
@@ -49,7 +52,12 @@ final class InstanceLifetimes {
     private record Seen(boolean wasThereBefore, long nanos) {}
 
     private final Map<Key, Seen> live = new ConcurrentHashMap<>();
-    private final Map<Key, Boolean> listed = Collections.synchronizedMap(new LruMap<>(MAX_INSTANCES));
+
+    /** The address at which gossip has last listed each instance. */
+    private final Map<Key, String> listed = Collections.synchronizedMap(new LruMap<>(MAX_INSTANCES));
+
+    /** The instances of live members, by address. */
+    private volatile Map<String, List<Instance>> owners = Map.of();
 
     /**
      * Records which instances have appeared or disappeared, given the current members.
@@ -65,12 +73,32 @@ final class InstanceLifetimes {
                     Key key = new Key(instance.service(), id);
                     boolean isOld = nowNanos - startNanos < JOIN_NANOS && instance.status() != InstanceStatus.STARTING;
                     current.add(key);
-                    listed.put(key, true);
+                    listed.put(key, InstanceMatcher.address(instance.host(), instance.port()));
                     live.putIfAbsent(key, new Seen(isOld, nowNanos));
                 }
             }
         }
         live.keySet().retainAll(current);
+        owners = members.stream()
+                .filter(it -> it.status().isLive())
+                .flatMap(it -> it.instances().stream())
+                .collect(Collectors.groupingBy(it -> InstanceMatcher.address(it.host(), it.port())));
+    }
+
+    /**
+     * Returns whether gossip lists the address of another registry's instance only for other services, and for another
+     * process. That registry may have a host name, so the address that gossip had for the instance counts too.
+     */
+    boolean isAddressTaken(String service, ServiceInstance their) {
+        String id = SharedInstanceId.of(their);
+        String known = id == null ? null : listed.get(new Key(service, id));
+        List<Instance> there = Stream.of(InstanceMatcher.address(their.getHost(), their.getPort()), known)
+                .flatMap(it -> it == null ? Stream.empty() : owners.getOrDefault(it, List.of()).stream())
+                .toList();
+        return !there.isEmpty()
+                && there.stream()
+                        .noneMatch(it -> it.service().equalsIgnoreCase(service)
+                                || (id != null && id.equals(SharedInstanceId.of(it))));
     }
 
     /**

@@ -354,6 +354,43 @@ class InstanceListMergerTest {
         assertThat(hosts(their(1, null), their(2, "b"))).containsExactly("host-1", "host-2");
     }
 
+    @ParameterizedTest
+    @CsvSource({"host-2, b", "10.0.0.2, b", "10.0.0.2,"})
+    void anAddressThatGossipListsForAnotherServiceIsNeverCalled(String host, String id) {
+        gossip(member(2, "b", UP));
+        gossip();
+        assertThat(hosts(at(host, id))).containsExactly(host);
+
+        gossip(member("billing", 2, "c", InstanceStatus.STARTING));
+
+        assertThat(hosts(at(host, id))).isEmpty();
+        assertThat(priorities(their(1, null), at(host, id))).containsExactly("host-1 HEALTHY");
+    }
+
+    @Test
+    void aNewInstanceReplacesOneWhoseAddressAnotherServiceHasTaken() {
+        gossip(member(2, "b", UP));
+        nowNanos += 60 * SECOND;
+        gossip(member("billing", 2, null, UP), member(3, "c", UP));
+
+        assertThat(hosts(their(1, null), their(2, "b"))).containsExactly("host-1", "10.0.0.3");
+    }
+
+    @Test
+    void aProcessMayHaveAnotherNameInGossip() {
+        gossip(member("billing", 2, "b", UP));
+
+        assertThat(hosts(at("10.0.0.2", "b"))).containsExactly("10.0.0.2");
+    }
+
+    @Test
+    void aDeadMemberHoldsNoAddress() {
+        Member dead = member("billing", 2, "c", UP);
+        gossip(new Member(dead.id(), MemberStatus.DEAD, 1, dead.metadata()));
+
+        assertThat(hosts(at("10.0.0.2", null))).containsExactly("10.0.0.2");
+    }
+
     private void gossip(Member... now) {
         members = List.of(now);
         seen.update(members, 0, nowNanos);
@@ -391,8 +428,12 @@ class InstanceListMergerTest {
     }
 
     private static Member member(int machine, String id, InstanceStatus status) {
+        return member("stock", machine, id, status);
+    }
+
+    private static Member member(String service, int machine, String id, InstanceStatus status) {
         String host = "10.0.0." + machine;
-        Instance instance = Instance.of("stock", "stock-" + machine, host, 80)
+        Instance instance = Instance.of(service, service + "-" + machine, host, 80)
                 .withStatus(status)
                 .withMetadata(metadata(id));
         return new Member(

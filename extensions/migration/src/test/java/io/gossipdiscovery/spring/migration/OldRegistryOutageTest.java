@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.calls.GossipCallsAutoConfiguration;
@@ -55,6 +56,10 @@ class OldRegistryOutageTest {
             caller.getBean(GossipNode.class).discovery().register(Instance.of("stock", "new", "127.0.0.1", 9090));
 
             assertThat(portsOf200Calls(caller)).containsOnly(OLD_PORT, 9090);
+
+            caller.getBean(GossipNode.class).discovery().register(Instance.of("billing", "b", "127.0.0.1", OLD_PORT));
+
+            await().untilAsserted(() -> assertThat(portsOf200Calls(caller)).containsOnly(9090));
         }
     }
 
