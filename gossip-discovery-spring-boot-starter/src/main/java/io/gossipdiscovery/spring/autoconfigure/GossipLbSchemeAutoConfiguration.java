@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.loadbalancer.LbScheme;
+import io.gossipdiscovery.spring.internal.loadbalancer.MalformedCookies;
 import io.gossipdiscovery.spring.node.GossipNode;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -15,7 +16,8 @@ import org.springframework.web.reactive.function.client.WebClient;
 
 /**
  * Lets {@code @LoadBalanced} clients call URLs such as {@code lb://orders}, also if gossip is switched off and the calls
- * go to the fallback. The transformers run first, so that those of the application see the real URL.
+ * go to the fallback. The transformers run first, so that those of the application see the real URL. It also keeps a
+ * malformed cookie from failing the call of a {@code WebClient}.
  *
  * @since 0.1.0
  */
@@ -42,6 +44,12 @@ public final class GossipLbSchemeAutoConfiguration {
         @Order(Ordered.HIGHEST_PRECEDENCE)
         LbScheme.ForWebClient gossipWebClientLbScheme() {
             return new LbScheme.ForWebClient();
+        }
+
+        @Bean("gossip.malformedCookies")
+        @ConditionalOnMissingBean
+        static MalformedCookies gossipMalformedCookies() {
+            return new MalformedCookies();
         }
     }
 }
