@@ -22,7 +22,6 @@ import org.springframework.web.client.RestClient;
 class LazyInitializationTest {
     /** Beans that only work when another bean calls them. */
     private static final Set<String> ASKED = Set.of(
-            "gossip.shadowedRouteWarning", // by the gateway's event
             "gossip.pauseHandler", // by the pause endpoint
             "gossip.monitoredInstances", // by Spring Boot Admin
             "gossipDiscoveryClient",

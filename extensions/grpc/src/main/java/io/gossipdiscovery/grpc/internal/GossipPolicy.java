@@ -5,7 +5,6 @@ import io.gossipdiscovery.calls.internal.NamedBalancer;
 import io.gossipdiscovery.calls.internal.NodeCalls;
 import io.gossipdiscovery.calls.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.catalog.Target;
-import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
 import io.gossipdiscovery.model.Subscription;
@@ -102,7 +101,7 @@ final class GossipPolicy extends LoadBalancer {
     private void reportToNode() {
         InstanceSource source = helper.getNameResolverArgs().getArg(InstanceSource.KEY);
         GossipDiscovery node = source == null ? null : source.node().orElse(null);
-        if (node instanceof Node running && node != watchedBy && Limits.canNameService(service())) {
+        if (node instanceof Node running && node != watchedBy) {
             String service = service();
             watchedBy = running;
             watches.forEach(Subscription::close);
