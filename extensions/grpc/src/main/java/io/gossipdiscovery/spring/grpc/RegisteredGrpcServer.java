@@ -1,9 +1,13 @@
 package io.gossipdiscovery.spring.grpc;
 
 import io.gossipdiscovery.grpc.internal.GrpcPort;
+import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.internal.serviceregistry.OwnInstance;
 import io.gossipdiscovery.spring.serviceregistry.RegisteredServer;
+import java.net.InetAddress;
 import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
@@ -12,6 +16,7 @@ import org.springframework.util.ClassUtils;
 
 /** Adds the port of the running gRPC server to the instance of this application. */
 final class RegisteredGrpcServer implements RegisteredServer, Ordered, AopInfrastructureBean {
+    private static final String ADDRESS = "spring.grpc.server.address";
     private static final String SERVLET = "io.grpc.servlet.jakarta.GrpcServlet";
     private static final String SERVLET_REGISTRATION = "org.springframework.boot.grpc.server.GrpcServletRegistration";
 
@@ -27,6 +32,10 @@ final class RegisteredGrpcServer implements RegisteredServer, Ordered, AopInfras
                 context.getBeansOfType(GrpcServerLifecycle.class).values()) {
             // Skip in-process servers and those on a Unix domain socket, which have no port.
             if (server.isRunning() && server.getPort() > 0) {
+                Binder.get(context.getEnvironment())
+                        .bind(ADDRESS, InetAddress.class)
+                        .ifBound(it -> context.getBean(OwnInstance.class)
+                                .requireReachable(instance, ADDRESS, Address.of(it, 1)));
                 return GrpcPort.addTo(instance, server.getPort(), hasTls());
             }
         }

@@ -4,6 +4,7 @@ import static io.gossipdiscovery.grpc.Names.await;
 import static io.gossipdiscovery.grpc.Names.awaitTurns;
 import static io.gossipdiscovery.grpc.Names.awaitUnavailable;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.applications.AspectOnEverything;
@@ -90,6 +91,19 @@ class SpringGrpcTest {
         System.out.println(load.failures.size() + " of " + load.calls + " calls failed");
         assertThat(load.failures).isEmpty();
         awaitTurns(orders, "new-a", "new-b");
+    }
+
+    /** The node has no seeds, so it sends nothing. */
+    @Test
+    void aServerOnLoopbackStopsTheStartIfCallersWouldUseAnotherAddress() {
+        assertThatThrownBy(() -> server(
+                        cluster,
+                        "a",
+                        "gossip.discovery.seeds=",
+                        "gossip.discovery.advertise.address=192.0.2.77",
+                        "gossip.discovery.security.mode=none"))
+                .rootCause()
+                .hasMessageContainingAll("spring.grpc.server.address is 127.0.0.1", "192.0.2.77");
     }
 
     @Test

@@ -142,7 +142,7 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
         }
         started = instance;
         instance = complete(instance);
-        requireReachable(instance, properties);
+        requireReachable(instance, "server.address", server.address());
         return instance;
     }
 
@@ -189,19 +189,24 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
                 service, properties, context.getEnvironment(), node.address(), server, suffix);
     }
 
-    /** Refuses to list the node's address for a server that does not listen there, unless the application asks for it. */
-    private void requireReachable(Instance instance, GossipDiscoveryProperties properties) {
-        Address own = server.address();
+    /**
+     * Refuses to list the node's address for a server that listens on loopback, unless the application has chosen that host.
+     *
+     * @param own the address from the server's property, or null if the server listens on all addresses
+     */
+    public synchronized void requireReachable(Instance instance, String property, @Nullable Address own) {
         Address self = node.address();
         boolean isChosen = !isFromProperties
-                || StringUtils.hasText(properties.registration().host());
+                || StringUtils.hasText(Binder.get(context.getEnvironment())
+                        .bind(PREFIX + ".registration.host", String.class)
+                        .orElse(""));
         if (own != null
                 && own.isLoopback()
                 && !self.isLoopback()
                 && !isChosen
                 && instance.host().equals(self.host())) {
             throw new InvalidGossipPropertyException(
-                    "server.address",
+                    property,
                     "is %s, which only this machine can reach, but other applications would call %s"
                             .formatted(own.host(), self.host()),
                     "Remove it. If a proxy forwards the calls, set %s.registration.host to its address. If nobody calls this application, set %s.registration.enabled to false."
