@@ -1,6 +1,7 @@
 package io.gossipdiscovery.model;
 
 import io.gossipdiscovery.annotation.UnstableApi;
+import io.gossipdiscovery.internal.common.HostPort;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
@@ -24,9 +25,6 @@ public record Address(long high, long low, int port) implements Comparable<Addre
 
     /** Groups of zeros in an IPv6 address. The longest is written as {@code ::} (RFC 5952). */
     private static final Pattern ZEROS = Pattern.compile("\\b0(:0)+\\b");
-
-    private static final String V4_NUMBER = "(25[0-5]|2[0-4]\\d|[01]?\\d?\\d)";
-    private static final Pattern V4 = Pattern.compile(V4_NUMBER + "(\\." + V4_NUMBER + "){3}");
 
     /**
      * Creates an address from its 128 bits.
@@ -80,16 +78,10 @@ public record Address(long high, long low, int port) implements Comparable<Addre
     public static Address of(String literal, int port) {
         boolean hasBrackets = literal.startsWith("[") && literal.endsWith("]");
         String text = hasBrackets ? literal.substring(1, literal.length() - 1) : literal;
-        boolean isV6 = text.indexOf(':') >= 0 && text.indexOf('%') < 0;
-        if (isV6 || V4.matcher(text).matches()) {
-            try {
-                // The JDK does no DNS lookup for IPv4 literals or bracketed IPv6 literals.
-                return of(InetAddress.getByName(isV6 ? "[" + text + "]" : text), port);
-            } catch (UnknownHostException e) {
-                // invalid literal: fall through to the exception below
-            }
-        }
-        throw new IllegalArgumentException("not an IP literal: '" + literal + "'");
+        return HostPort.ip(text)
+                .filter(it -> !text.contains("%"))
+                .map(it -> of(it, port))
+                .orElseThrow(() -> new IllegalArgumentException("not an IP literal: '" + literal + "'"));
     }
 
     /**
@@ -98,15 +90,10 @@ public record Address(long high, long low, int port) implements Comparable<Addre
      * @throws IllegalArgumentException if the text has another form, or has a host name
      */
     public static Address parse(String text) {
-        int colon = text.lastIndexOf(':');
-        if (colon <= 0 || text.indexOf(':') != colon && text.charAt(colon - 1) != ']') {
-            throw new IllegalArgumentException("not an address of the form ip:port: '" + text + "'");
-        }
-        try {
-            return of(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
-        } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("not a port number in '" + text + "'", e);
-        }
+        HostPort parsed = HostPort.parse(text)
+                .filter(HostPort::hasPort)
+                .orElseThrow(() -> new IllegalArgumentException("not an address of the form ip:port: '" + text + "'"));
+        return of(parsed.host(), parsed.port());
     }
 
     /** Returns whether this is an IPv4 address. */

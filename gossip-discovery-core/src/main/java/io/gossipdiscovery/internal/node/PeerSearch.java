@@ -133,14 +133,16 @@ final class PeerSearch {
                 lines.add(answer.source() + " (" + reason + ")");
             }
             Set<Address> missing = Set.copyOf(answer.missing(it -> isLive(it) || leadsToPeer(it)));
-            Set<String> reportedReasons = new HashSet<>();
-            for (Address address : answer.addresses()) {
-                boolean hasProblem =
-                        missing.contains(address) || refusal(address).isPresent();
+            for (List<Address> ports : answer.missingGroups(any -> false)) {
                 // A seed without a port expands to all default ports, most of which are unused. Report each reason only
                 // once per host.
-                if (hasProblem && (!answer.isAnyPort() || reportedReasons.add(address.host() + reason(address)))) {
-                    lines.add(address + " (" + reason(address) + ")");
+                Set<String> reportedReasons = new HashSet<>();
+                for (Address address : ports) {
+                    boolean hasProblem =
+                            missing.contains(address) || refusal(address).isPresent();
+                    if (hasProblem && reportedReasons.add(reason(address))) {
+                        lines.add(address + " (" + reason(address) + ")");
+                    }
                 }
             }
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.diagnostics.JoinStatus.State;
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
@@ -50,7 +51,7 @@ class JoinTrackerTest {
 
     @Test
     void aNodeOnTheOnlySeedMachineMayHaveAPeerAtAnotherPort() {
-        seeds = Seeds.lookUpEach(List.of("10.0.0.1"));
+        seeds = Seeds.lookUpEach(NodeConfig.lan().seeds("10.0.0.1"));
 
         tracker.update(false, false);
 
@@ -59,7 +60,7 @@ class JoinTrackerTest {
 
     @Test
     void aNodeKeepsSearchingWhileItsSeedDoesNotResolve() {
-        seeds = List.of(new SeedLookup("seeds:7946", List.of(), "unknown host", false));
+        seeds = List.of(new SeedLookup("seeds:7946", List.of(), "unknown host"));
 
         tracker.update(false, false);
 
@@ -108,7 +109,7 @@ class JoinTrackerTest {
     }
 
     private static SeedLookup seed(String address) {
-        return new SeedLookup(address, List.of(Address.parse(address)), "", false);
+        return new SeedLookup(address, List.of(Address.parse(address)), "");
     }
 
     private static Member member(String address, MemberStatus status) {

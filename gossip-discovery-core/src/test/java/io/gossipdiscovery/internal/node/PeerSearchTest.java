@@ -92,7 +92,7 @@ class PeerSearchTest {
             }
             return List.of();
         };
-        SeedSource known = Seeds.parse(one.self().address().toString());
+        SeedSource known = Seeds.parse(List.of(one.self().address().toString()));
 
         Node two = start(hanging, known);
 

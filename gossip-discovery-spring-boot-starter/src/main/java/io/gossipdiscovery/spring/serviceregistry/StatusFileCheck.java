@@ -3,19 +3,14 @@ package io.gossipdiscovery.spring.serviceregistry;
 import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.common.TextFile;
 import io.gossipdiscovery.model.InstanceStatus;
-import io.gossipdiscovery.spring.internal.properties.FileProperty;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.springframework.util.StringUtils;
 
 /**
  * Keeps this application out of service unless the file named by {@code registration.status-file}
@@ -28,31 +23,30 @@ final class StatusFileCheck extends StatusCheck {
     private static final String FIX =
             "Write UP into the file for an instance that gets calls, and anything else for one that is out of service.";
 
-    /** The number of bytes that are read. The rest of the file is ignored. */
-    private static final int MAX_BYTES = 256;
-
     private static final Logger log = BackgroundLog.getLogger(StatusFileCheck.class);
 
-    private final @Nullable String file;
+    private final String location;
+    private final TextFile file;
     private volatile InstanceStatus last = InstanceStatus.OUT_OF_SERVICE;
     private volatile boolean isFailing;
 
     /** Creates a check that does nothing if the file is null or blank. */
     StatusFileCheck(GossipAutoServiceRegistration registration, @Nullable String file) {
         super(registration, "status file " + file, Duration.ofSeconds(1));
-        this.file = file == null ? null : FileProperty.toPath(PROPERTY, file);
+        location = Objects.toString(file, "");
+        this.file = new TextFile(location, "the status file");
     }
 
     @Override
     protected boolean prepare() {
-        if (!StringUtils.hasText(file)) {
+        if (location.isBlank()) {
             return false;
         }
         try {
             last = read();
             return true;
-        } catch (IOException e) {
-            throw new InvalidGossipPropertyException(PROPERTY, "is '" + file + "', which cannot be used: " + e, FIX);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidGossipPropertyException(PROPERTY, "is '" + location + "'. " + e.getMessage(), FIX);
         }
     }
 
@@ -61,14 +55,16 @@ final class StatusFileCheck extends StatusCheck {
         try {
             last = read();
             isFailing = false;
-        } catch (IOException e) {
+        } catch (IllegalArgumentException e) {
+            // Whatever such a file says, it is not UP. A file that is missing may only be in the middle of an update.
+            last = e instanceof TextFile.InvalidContentException ? InstanceStatus.OUT_OF_SERVICE : last;
             if (!isFailing && !Thread.currentThread().isInterrupted()) {
                 log.warn(
-                        "The file {} ({}) cannot be used, so its last content {} still applies: {}. {}",
-                        file,
+                        "The file {} ({}) cannot be used, so the status {} applies. {} {}",
+                        location,
                         PROPERTY,
                         last,
-                        e.toString(),
+                        e.getMessage(),
                         FIX);
             }
             isFailing = true;
@@ -76,10 +72,7 @@ final class StatusFileCheck extends StatusCheck {
         return Optional.of(last);
     }
 
-    private InstanceStatus read() throws IOException {
-        try (InputStream in = Files.newInputStream(Path.of(String.valueOf(file)))) {
-            String text = new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
-            return text.strip().equalsIgnoreCase("UP") ? InstanceStatus.UP : InstanceStatus.OUT_OF_SERVICE;
-        }
+    private InstanceStatus read() {
+        return file.read().strip().equalsIgnoreCase("UP") ? InstanceStatus.UP : InstanceStatus.OUT_OF_SERVICE;
     }
 }

@@ -10,6 +10,7 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,11 +96,24 @@ class OutOfServiceTest {
         awaitStatus(shop, InstanceStatus.UP);
 
         Files.delete(file);
-        await().atMost(LIMIT).until(() -> output.getAll().contains("its last content UP still applies"));
+        await().atMost(LIMIT).until(() -> output.getAll().contains("so the status UP applies"));
         assertThat(statuses(shop)).containsExactly(InstanceStatus.UP);
 
         Files.writeString(file, "DOWN");
         awaitStatus(shop, InstanceStatus.DRAINING);
+    }
+
+    @Test
+    void aStatusFileFromWindowsMeansWhatItSaysOrNamesTheFix(CapturedOutput output) throws IOException {
+        Path file = Files.writeString(folder.resolve("status"), "\uFEFFUP\r\n");
+        ConfigurableApplicationContext shop =
+                applications.start("shop", "gossip.discovery.registration.status-file=" + file);
+        assertThat(statuses(shop)).containsExactly(InstanceStatus.UP);
+
+        Files.writeString(file, "\uFEFFDOWN\r\n", StandardCharsets.UTF_16LE);
+
+        awaitStatus(shop, InstanceStatus.DRAINING);
+        await().atMost(LIMIT).until(() -> output.getAll().contains("it is not UTF-8. Save it as UTF-8"));
     }
 
     @Test

@@ -239,7 +239,7 @@ final class NodeProcess implements CatalogDriver.Host {
     private List<SeedLookup> seeds() {
         return IntStream.of(firstSeeds)
                 .mapToObj(seed -> world.cluster.node(seed).address())
-                .map(it -> new SeedLookup(it.toString(), List.of(it), "", false))
+                .map(it -> new SeedLookup(it.toString(), List.of(it), ""))
                 .toList();
     }
 

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.cli.internal;
 
-import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.SharedResult;
@@ -30,6 +29,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Queries the nodes of a cluster on behalf of the commands. */
@@ -51,7 +51,7 @@ public final class ClusterClient {
 
     private final NodeConfig config;
     private final NodeClient reader;
-    private final SeedSource seeds;
+    private final Seeds seeds;
 
     /**
      * The nodes to try before the seeds: the node that answered last, followed by the live members
@@ -124,7 +124,13 @@ public final class ClusterClient {
         throw failure != null
                 ? failure
                 : new NoAnswerException(
-                        "Found no address for " + String.join(", ", config.seeds()) + ". Is the name correct?", null);
+                        "Found no address for "
+                                + seeds.answers().stream()
+                                        .map(it ->
+                                                it.source() + (it.failure().isEmpty() ? "" : " (" + it.failure() + ")"))
+                                        .collect(Collectors.joining(", "))
+                                + ". Is the name correct?",
+                        null);
     }
 
     /** Fetches the members and the catalog from the node that advertises the given address. */

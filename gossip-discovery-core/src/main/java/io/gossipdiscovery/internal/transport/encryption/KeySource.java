@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.transport.encryption;
 
 import io.gossipdiscovery.internal.common.BackgroundLog;
-import io.gossipdiscovery.internal.common.SecretFile;
+import io.gossipdiscovery.internal.common.TextFile;
 import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityConfig;
@@ -19,7 +19,7 @@ public final class KeySource {
     private final SecurityConfig config;
     private final String cluster;
     private final BindConfig bind;
-    private final SecretFile file;
+    private final TextFile file;
     private List<String> latest = List.of();
     private String problem = "";
 
@@ -28,7 +28,7 @@ public final class KeySource {
         this.cluster = config.cluster();
         this.bind = config.bind();
         this.intervalNanos = config.nanos(Setting.KEY_FILE_INTERVAL);
-        file = new SecretFile(this.config.keyFile(), place(), IllegalArgumentException::new);
+        file = new TextFile(this.config.keyFile(), place());
     }
 
     /**

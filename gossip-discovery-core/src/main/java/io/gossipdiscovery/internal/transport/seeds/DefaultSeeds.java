@@ -18,6 +18,10 @@ public final class DefaultSeeds {
 
     private DefaultSeeds() {}
 
+    static IntStream ports() {
+        return IntStream.rangeClosed(FIRST_PORT, LAST_PORT);
+    }
+
     /**
      * Returns a loopback seed for each default port, or none if the node does not listen on
      * loopback.
@@ -29,7 +33,7 @@ public final class DefaultSeeds {
         Address usual = Address.of(bound.isV4() ? "127.0.0.1" : "::1", bound.port());
         return Stream.of(bound, usual)
                 .distinct()
-                .flatMap(host -> IntStream.rangeClosed(FIRST_PORT, LAST_PORT).mapToObj(host::withPort))
+                .flatMap(host -> ports().mapToObj(host::withPort))
                 .map(Address::toString)
                 .toList();
     }

@@ -4,6 +4,7 @@ import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.model.Address;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -14,16 +15,13 @@ import java.util.stream.Collectors;
  * @param source the text of the seed in the settings, or the {@code toString} of its source
  * @param addresses the last addresses that it gave
  * @param failure why the last lookup failed, or empty
- * @param isAnyPort whether the addresses are the default ports of some hosts, one of which is
- *     enough for each host
  */
-public record SeedLookup(String source, List<Address> addresses, String failure, boolean isAnyPort) {
+public record SeedLookup(String source, List<Address> addresses, String failure) {
 
     private static final String PENDING = "no answer yet";
 
     static SeedLookup of(SeedSource source, List<Address> addresses, String failure) {
-        return new SeedLookup(
-                source.toString(), addresses, failure, source instanceof HostSeed it && it.hasAnyDefaultPort());
+        return new SeedLookup(source.toString(), addresses, failure);
     }
 
     static SeedLookup pending(SeedSource source) {
@@ -42,7 +40,11 @@ public record SeedLookup(String source, List<Address> addresses, String failure,
 
     /** Returns the missing addresses in groups. A group is one address, or the default ports of one host in order. */
     public List<List<Address>> missingGroups(Predicate<Address> isReached) {
-        Function<Address, Address> group = it -> isAnyPort ? it.withPort(DefaultSeeds.FIRST_PORT) : it;
+        Set<Address> all = Set.copyOf(addresses);
+        Function<Address, Address> group = it -> DefaultSeeds.ports().anyMatch(port -> port == it.port())
+                        && DefaultSeeds.ports().mapToObj(it::withPort).allMatch(all::contains)
+                ? it.withPort(DefaultSeeds.FIRST_PORT)
+                : it;
         return addresses.stream()
                 .collect(Collectors.groupingBy(group, LinkedHashMap::new, Collectors.toList()))
                 .values()

@@ -2,8 +2,10 @@ package io.gossipdiscovery.internal.transport.seeds;
 
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.common.TextFile;
+import io.gossipdiscovery.internal.config.BindConfig;
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.model.Address;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -19,7 +21,7 @@ import org.slf4j.Logger;
  */
 public final class Seeds implements SeedSource {
     private static final String SRV = "srv:";
-    private static final String FILE = "file:";
+    private static final String DNS = "dns:";
     private static final Logger log = BackgroundLog.getLogger(Seeds.class);
 
     /** How long {@link #lookUpEach} waits for the other seeds once one of them has an address. */
@@ -36,12 +38,20 @@ public final class Seeds implements SeedSource {
     }
 
     /**
-     * Parses the configured seeds without resolving them.
+     * Parses seeds without resolving them. A {@code dns:} name gets the first default port.
      *
-     * @throws IllegalArgumentException if a text has none of the forms of {@link #parse(String)}
+     * @throws IllegalArgumentException if a text has none of the forms of {@link #parse(String, int)}
      */
     public static Seeds parse(List<String> texts) {
-        return new Seeds(texts.stream().map(Seeds::parse).toList());
+        return new Seeds(parse(texts, DefaultSeeds.FIRST_PORT));
+    }
+
+    /** Skips blank entries, such as the one after a trailing comma. */
+    static List<SeedSource> parse(List<String> texts, int ownPort) {
+        return texts.stream()
+                .filter(it -> !it.isBlank())
+                .map(it -> parse(it, ownPort))
+                .toList();
     }
 
     /**
@@ -49,47 +59,55 @@ public final class Seeds implements SeedSource {
      *
      * <ul>
      *   <li>{@code host:port}: an IP address, or a name. Every address of the name is a seed.
+     *   <li>{@code dns:name}: the same as {@code name:ownPort}.
      *   <li>{@code srv:name}: the hosts and ports in the DNS SRV records of a fully qualified name.
-     *   <li>{@code file:path}: a file with one seed of the forms above in each line. The rest of a
-     *       line after {@code #} is a comment.
+     *   <li>{@code file:path}: a {@linkplain FileSeed file} with seeds of the other forms.
      *   <li>{@code host}: whichever node of that machine has one of the {@link DefaultSeeds default
      *       ports}.
      * </ul>
      *
      * @throws IllegalArgumentException if the text has none of these forms
      */
-    public static SeedSource parse(String text) {
-        if (text.startsWith(FILE) && text.length() > FILE.length()) {
-            return new FileSeed(Path.of(text.substring(FILE.length())));
+    public static SeedSource parse(String given, int ownPort) {
+        String text = given.strip();
+        if (text.startsWith(TextFile.FILE_PREFIX) && !text.equals(TextFile.FILE_PREFIX)) {
+            return new FileSeed(text, ownPort);
         }
-        return text.startsWith(SRV) ? parseName(text) : HostSeed.withOptionalPort(text);
-    }
-
-    /** Parses a seed of the form {@code host:port} or {@code srv:name}. */
-    static SeedSource parseName(String text) {
-        return text.startsWith(SRV) ? new SrvSeed(text.substring(SRV.length()), "dns:") : HostSeed.of(text);
+        if (text.startsWith(SRV)) {
+            return new SrvSeed(text.substring(SRV.length()), DNS);
+        }
+        // In dns:7946, dns is the name of the host.
+        return text.matches(DNS + "(?!\\d+$).+")
+                ? new HostSeed(
+                        HostSeed.of(text.substring(DNS.length())).address().orPort(ownPort))
+                : HostSeed.of(text);
     }
 
     /**
      * Parses the configured seeds and combines them with the given seed sources. No addresses are
      * looked up yet.
      *
-     * @throws IllegalArgumentException if {@link #parse(String)} rejects one of the configured
+     * @throws IllegalArgumentException if {@link #parse(String, int)} rejects one of the configured
      *     seeds
      */
-    public static Seeds of(List<String> texts, List<SeedSource> more) {
-        return new Seeds(
-                Stream.concat(texts.stream().map(Seeds::parse), more.stream()).toList());
+    public static Seeds of(NodeConfig config, List<SeedSource> more) {
+        return new Seeds(Stream.concat(parse(config).stream(), more.stream()).toList());
+    }
+
+    private static List<SeedSource> parse(NodeConfig config) {
+        BindConfig bind = config.bind();
+        int port = bind.advertisedPort() != 0 ? bind.advertisedPort() : bind.firstPort();
+        return parse(config.seeds(), port != 0 ? port : DefaultSeeds.FIRST_PORT);
     }
 
     /** Looks seeds up once, which blocks. A seed has no address if it fails, or answers much later than another. */
-    public static List<SeedLookup> lookUpEach(List<String> texts) {
-        return ParallelLookup.of(texts.stream().map(Seeds::parse).toList(), GRACE_NANOS);
+    public static List<SeedLookup> lookUpEach(NodeConfig config) {
+        return ParallelLookup.of(parse(config), GRACE_NANOS);
     }
 
-    /** Returns all addresses that {@link #lookUpEach} finds. */
+    /** Looks seeds up as {@link #lookUpEach} does, and returns all their addresses. */
     public static List<Address> lookUp(List<String> texts) {
-        return addressesOf(lookUpEach(texts));
+        return addressesOf(ParallelLookup.of(parse(texts, DefaultSeeds.FIRST_PORT), GRACE_NANOS));
     }
 
     private static List<Address> addressesOf(List<SeedLookup> lookups) {

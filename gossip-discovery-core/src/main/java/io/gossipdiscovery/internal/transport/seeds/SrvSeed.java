@@ -1,6 +1,7 @@
 package io.gossipdiscovery.internal.transport.seeds;
 
 import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.common.HostPort;
 import io.gossipdiscovery.model.Address;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,7 +27,7 @@ record SrvSeed(String name, String servers) implements SeedSource {
             "com.sun.jndi.dns.timeout.retries", "2");
 
     SrvSeed {
-        if (!name.matches(HostSeed.NAME)) {
+        if (!name.matches(HostPort.NAME)) {
             throw new IllegalArgumentException(
                     "seeds by SRV must be srv:name, such as srv:_gossip._udp.example, but one is"
                             + " 'srv:"

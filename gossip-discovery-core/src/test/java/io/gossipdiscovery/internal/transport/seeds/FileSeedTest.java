@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.model.Address;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FileSeedTest {
     private static final Address EIGHT = Address.parse("127.0.0.8:7946");
@@ -68,7 +71,7 @@ class FileSeedTest {
     void aFileThatIsNotThereYetIsFoundLater() throws IOException {
         Seeds seed = seeds(directory.resolve("seeds"));
         assertThat(seed.resolve()).isEmpty();
-        assertThat(failure(seed)).contains("cannot read the file", "NoSuchFile");
+        assertThat(failure(seed)).contains("Cannot read the seeds file", "NoSuchFile");
 
         write("127.0.0.8:7946");
 
@@ -76,22 +79,45 @@ class FileSeedTest {
         assertThat(failure(seed)).isEmpty();
     }
 
-    @Test
-    void aWrongLineIsNamedAndTheLastAddressesStay() throws IOException {
-        Seeds seed = seeds(write("127.0.0.8:7946"));
-        seed.resolve();
+    @ParameterizedTest
+    @ValueSource(strings = {"no where", "10.77.3", "10.77.0.256:7946", "127.0.0.1:70000", "file:/x", "srv:", "7946"})
+    void aBadLineCostsOnlyItself(String bad) throws IOException {
+        Seeds seed = seeds(write("127.0.0.8:7946\n" + bad + "\n127.0.0.9:7946\n"));
 
-        write("127.0.0.9:7946\n\nnowhere\n");
+        assertThat(seed.resolve()).containsExactly(EIGHT, NINE);
+        assertThat(failure(seed)).isEmpty();
+    }
 
-        assertThat(seed.resolve()).containsExactly(EIGHT);
-        assertThat(failure(seed)).contains("line 3", "'nowhere'");
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"127.0.0.8", "127.0.0.8:1, 127.0.0.9,", "dns:localhost", "localhost", "[::1]", "dns:localhost:7"
+            })
+    void aLineMeansWhatItMeansInTheSetting(String line) throws IOException {
+        NodeConfig config = NodeConfig.lan().bind("127.0.0.1", 7000);
+        List<SeedLookup> setting = Seeds.lookUpEach(config.seeds(line.split(",")));
+        List<SeedLookup> file = Seeds.lookUpEach(config.seeds("file:" + write(line)));
+
+        assertThat(file.get(0).missingGroups(any -> false))
+                .isNotEmpty()
+                .isEqualTo(setting.stream()
+                        .flatMap(it -> it.missingGroups(any -> false).stream())
+                        .toList());
     }
 
     @Test
-    void aFileMustNotNameFiles() throws IOException {
-        assertThatThrownBy(new FileSeed(write("file:/x"))::resolve)
-                .hasMessageContaining("line 1")
-                .hasMessageContaining("'file:/x'");
+    void aKeyFileIsNotShownAndTheLastAddressesStay() throws IOException {
+        Seeds seed = seeds(write("127.0.0.8:7946"));
+        seed.resolve();
+        String key = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
+
+        write("# ours\n" + key + "\n");
+
+        assertThat(seed.resolve()).containsExactly(EIGHT);
+        assertThat(failure(seed)).contains("line 2").doesNotContain(key.substring(0, 8));
+    }
+
+    @Test
+    void aFileNeedsAName() {
         assertThatThrownBy(() -> Seeds.parse(List.of("file:")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("file:path");

@@ -3,6 +3,7 @@ package io.gossipdiscovery.internal.transport.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.model.Address;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,7 @@ class SeedsTest {
             }
             return answer;
         };
-        Seeds seeds = new Seeds(List.of(changing, Seeds.parse("127.0.0.9:1")));
+        Seeds seeds = new Seeds(List.of(changing, HostSeed.of("127.0.0.9:1")));
         assertThat(seeds.resolve()).containsExactly(EIGHT, NINE);
 
         answer.clear();
@@ -54,11 +55,13 @@ class SeedsTest {
 
     @Test
     void aHostWithoutAPortIsReachedAtAnyDefaultPort() {
-        SeedLookup host = Seeds.lookUpEach(List.of("10.0.0.8")).get(0);
+        SeedLookup host = Seeds.lookUpEach(NodeConfig.lan().seeds("10.0.0.8")).get(0);
 
         assertThat(host.missing(any -> false)).hasSize(10).contains(Address.of("10.0.0.8", 7955));
         assertThat(host.missing(it -> it.port() == 7947)).isEmpty();
-        assertThat(Seeds.lookUpEach(List.of("10.0.0.8:7946")).get(0).missing(it -> it.port() == 7947))
+        assertThat(Seeds.lookUpEach(NodeConfig.lan().seeds("10.0.0.8:7946"))
+                        .get(0)
+                        .missing(it -> it.port() == 7947))
                 .hasSize(1);
     }
 
@@ -93,7 +96,7 @@ class SeedsTest {
 
     @Test
     void aLookupEndsIfAllNamesFail() {
-        assertThat(Seeds.lookUpEach(List.of(NO_NAME + ":1", NO_NAME + ":2")))
+        assertThat(Seeds.lookUpEach(NodeConfig.lan().seeds(NO_NAME + ":1", NO_NAME + ":2")))
                 .hasSize(2)
                 .allMatch(it -> it.failure().startsWith("unknown host"));
     }

@@ -2,9 +2,7 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.InvalidPathException;
+import io.gossipdiscovery.internal.common.TextFile;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,7 +13,6 @@ import org.springframework.boot.actuate.endpoint.SanitizableData;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.io.ApplicationResourceLoader;
 import org.springframework.core.env.Environment;
 
 /**
@@ -74,8 +71,8 @@ public final class KeySanitizer implements SanitizingFunction, AopInfrastructure
 
     private void readFile(String location) {
         try {
-            addKeys(ApplicationResourceLoader.get().getResource(location).getContentAsString(StandardCharsets.UTF_8));
-        } catch (IOException | InvalidPathException e) {
+            addKeys(new TextFile(location, "the key file").read());
+        } catch (IllegalArgumentException e) {
             // Ignore an unreadable key file, because the node already reports it.
         }
     }

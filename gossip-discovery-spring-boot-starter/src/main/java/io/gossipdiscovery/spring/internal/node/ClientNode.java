@@ -33,7 +33,7 @@ public final class ClientNode implements GossipNode, SmartLifecycle, AutoCloseab
     public ClientNode(GossipDiscoveryProperties properties, List<SeedSource> moreSeeds) {
         config = ConfigMapping.toReaderConfig(properties);
         hasOwnSeeds = properties.seeds() != null && !config.seeds().isEmpty() || !moreSeeds.isEmpty();
-        Seeds seeds = Seeds.of(config.seeds(), moreSeeds);
+        Seeds seeds = Seeds.of(config, moreSeeds);
         isLoopback = seeds.isLiteral() && seeds.isLoopback();
         if (seeds.isLiteral() && !isLoopback && SeedPoller.needsKey(config)) {
             throw new InvalidGossipPropertyException(

@@ -148,17 +148,17 @@ public final class ConfigMapping {
     private static List<String> seeds(String property, List<String> given, GossipDiscoveryProperties properties) {
         List<String> seeds = new ArrayList<>();
         for (int i = 0; i < given.size(); i++) {
-            seeds.add(seed(property + "[" + i + "]", given.get(i), properties));
+            if (StringUtils.hasText(given.get(i))) {
+                seeds.add(seed(property + "[" + i + "]", given.get(i).strip(), properties));
+            }
         }
         return seeds;
     }
 
-    private static String seed(String property, @Nullable String given, GossipDiscoveryProperties properties) {
-        String text = given == null ? "" : given.trim();
-        String seed = text.startsWith(DNS) ? text.substring(DNS.length()) + ":" + ownPort(property, properties) : text;
+    private static String seed(String property, String text, GossipDiscoveryProperties properties) {
         try {
-            Seeds.parse(seed);
-            return seed;
+            return Seeds.parse(text, text.startsWith(DNS) ? ownPort(property, properties) : DefaultSeeds.FIRST_PORT)
+                    .toString();
         } catch (IllegalArgumentException e) {
             throw new InvalidGossipPropertyException(
                     property,

@@ -84,7 +84,7 @@ record JoinGateInputs(Node node, List<String> readySeeds, boolean hasFallback) i
      * name that is slow, and for the {@code SeedSource} beans, which follow the configured seeds in its list.
      */
     private List<SeedLookup> latestSeeds() {
-        List<SeedLookup> fresh = Seeds.lookUpEach(node.config().seeds());
+        List<SeedLookup> fresh = Seeds.lookUpEach(node.config());
         List<SeedLookup> known = node.diagnostics().seeds();
         return IntStream.range(0, known.size())
                 .mapToObj(i -> i < fresh.size() && !fresh.get(i).isPending() ? fresh.get(i) : known.get(i))

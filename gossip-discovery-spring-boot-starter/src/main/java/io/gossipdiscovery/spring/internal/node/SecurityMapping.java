@@ -6,7 +6,6 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.transport.encryption.KeySource;
-import io.gossipdiscovery.spring.internal.properties.FileProperty;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.Mode;
@@ -25,14 +24,14 @@ final class SecurityMapping {
         String keyFile = set.keyFile() == null ? "" : set.keyFile();
         set.key().forEach(key -> requireResolved("security.key", key));
         requireResolved("security.key-file", keyFile);
-        String path = FileProperty.toPath(PREFIX + ".security.key-file", keyFile);
+
         return explained(
                 "security",
                 () -> NodeConfig.lan()
                         .security()
                         .withMode(SecurityMode.valueOf(set.mode().name()))
                         .withKeys(set.key())
-                        .withKeyFile(path));
+                        .withKeyFile(keyFile));
     }
 
     /** Reads the keys, so that the application does not start with an invalid one. Only a client may have read-only keys. */

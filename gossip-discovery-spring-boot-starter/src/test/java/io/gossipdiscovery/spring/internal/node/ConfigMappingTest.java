@@ -16,6 +16,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.type;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.transport.encryption.KeySource;
 import io.gossipdiscovery.spring.Settings;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import java.io.IOException;
@@ -79,6 +80,7 @@ class ConfigMappingTest {
     void configuredSeedsReplaceTheDefaultSeeds() {
         assertThat(map("seeds=10.0.0.8:7946, seeds.example:7947,[fd00::8]:7948").seeds())
                 .containsExactly("10.0.0.8:7946", "seeds.example:7947", "[fd00::8]:7948");
+        assertThat(map("seeds= a:1 ,, b:2,").seeds()).containsExactly("a:1", "b:2");
         assertThat(map("seeds[0]=a:1", "seeds[1]=b:2").seeds()).containsExactly("a:1", "b:2");
     }
 
@@ -227,7 +229,7 @@ class ConfigMappingTest {
                 "seeds=[fd00::8]:1|seeds cannot be reached from gossip.discovery.bind|Use IPv4 for",
                 "security.key=secret|security.key is invalid|openssl rand -base64 32",
                 "security.key-file=/none|security.key-file is invalid|Cannot read the file",
-                "security.key-file=classpath:none|security.key-file cannot be read|path of a file",
+                "security.key-file=classpath:none|security.key-file is invalid|Create it, or correct its name",
                 "cluster=|cluster is invalid|remove it to use the default",
                 "probe.timeout=1ms|probe.timeout must be|within these bounds",
                 "probe.timeout=400ms|probe.interval must be at least 3 times probe.timeout|bounds",
@@ -294,8 +296,9 @@ class ConfigMappingTest {
             Thread.currentThread().setContextClassLoader(loader);
             for (String location :
                     List.of("file:" + file, file.toUri().toString(), "classpath:key", "classpath:/key")) {
-                String path = map("security.key-file=" + location).security().keyFile();
-                assertThat(Path.of(path)).as(location).hasContent(KEY);
+                assertThat(new KeySource(map("security.key-file=" + location)).readOnlyTexts())
+                        .as(location)
+                        .containsExactly(EncryptionKey.readOnlyText(KEY));
             }
         } finally {
             Thread.currentThread().setContextClassLoader(before);

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.bridge.internal.access;
 
 import io.gossipdiscovery.internal.common.BackgroundLog;
-import io.gossipdiscovery.internal.common.SecretFile;
+import io.gossipdiscovery.internal.common.TextFile;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -32,8 +32,8 @@ public final class TlsFiles {
     /** The number of sessions that clients can resume. At the limit, the oldest is forgotten. */
     private static final int MAX_SESSIONS = 512;
 
-    private final SecretFile certificate;
-    private final SecretFile key;
+    private final TextFile certificate;
+    private final TextFile key;
 
     private Pem source;
     private volatile SslContext server;
@@ -53,8 +53,8 @@ public final class TlsFiles {
         server = build(source);
     }
 
-    private static SecretFile file(Path path, String setting) {
-        return new SecretFile(path.toString(), "the file in " + setting, IllegalArgumentException::new);
+    private static TextFile file(Path path, String setting) {
+        return new TextFile(path.toString(), "the file in " + setting);
     }
 
     public SslContext server() {

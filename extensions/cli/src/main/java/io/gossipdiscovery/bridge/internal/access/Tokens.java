@@ -2,7 +2,7 @@ package io.gossipdiscovery.bridge.internal.access;
 
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.common.Hashes;
-import io.gossipdiscovery.internal.common.SecretFile;
+import io.gossipdiscovery.internal.common.TextFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -25,7 +25,7 @@ public final class Tokens {
      */
     private static final int MIN_LENGTH = 16;
 
-    private final SecretFile file;
+    private final TextFile file;
 
     /** The hashes of the tokens, so that lookup times reveal nothing about the tokens. */
     private volatile Set<String> hashes;
@@ -39,7 +39,7 @@ public final class Tokens {
      * @throws IllegalArgumentException if the file is unreadable, is malformed or contains no token
      */
     public Tokens(Path file) {
-        this.file = new SecretFile(file.toString(), "the bridge's --token-file", IllegalArgumentException::new);
+        this.file = new TextFile(file.toString(), "the bridge's --token-file");
         contents = this.file.readPrivate();
         hashes = parse(contents.lines().toList());
     }

@@ -1,9 +1,7 @@
 package io.gossipdiscovery.bridge.internal.config;
 
-import java.net.InetAddress;
+import io.gossipdiscovery.internal.common.HostPort;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.URISyntaxException;
 
 /** Parses the options that say where an API listens. */
 final class ListenAddress {
@@ -18,17 +16,12 @@ final class ListenAddress {
      */
     static InetSocketAddress parse(Api api, String text) {
         String address = text.strip();
-        try {
-            if (address.matches("\\d+")) {
-                return new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(address));
-            }
-            URI uri = new URI("//" + address).parseServerAuthority();
-            InetSocketAddress parsed = new InetSocketAddress(uri.getHost(), uri.getPort());
-            if (!parsed.isUnresolved() && address.equals(uri.getHost() + ":" + uri.getPort())) {
-                return parsed;
-            }
-        } catch (URISyntaxException | IllegalArgumentException e) {
-            // Fall through to the exception below, which explains the expected format.
+        InetSocketAddress parsed = HostPort.parse(address.matches("\\d+") ? "127.0.0.1:" + address : address)
+                .filter(HostPort::hasPort)
+                .map(it -> new InetSocketAddress(it.host(), it.port()))
+                .orElse(null);
+        if (parsed != null && !parsed.isUnresolved()) {
+            return parsed;
         }
         throw new IllegalArgumentException(
                 "--%s is '%s'. Write a port such as %d for this machine only, or an address of this machine and a port such as 0.0.0.0:%3$d."

@@ -105,7 +105,7 @@ final class NodeOptions {
         Address bound = ip("--bind", bind);
         List<String> seeds = shared.seeds().isEmpty()
                 ? DefaultSeeds.of(bound)
-                : shared.seeds().stream().map(this::seed).toList();
+                : shared.seeds().stream().map(DefaultPort::seed).toList();
         Address advertised = advertise.isEmpty() ? bound : ip("--advertise", advertise);
         if (advertised.isLoopback()) {
             checkSeedsAreHere(seeds);
@@ -120,15 +120,6 @@ final class NodeOptions {
                                 bindPort == null ? DefaultSeeds.LAST_PORT : bindPort)
                         .withAdvertisedAddress(advertised.equals(bound) ? "" : advertised.host())
                         .withAdvertisedPort(advertisePort));
-    }
-
-    /**
-     * Normalizes a seed. As in the Spring Boot starter, a {@code dns:NAME} seed without a port gets
-     * this node's port.
-     */
-    private String seed(String given) {
-        int port = advertisePort != 0 ? advertisePort : bindPort == null ? 0 : bindPort;
-        return DefaultPort.seed(port != 0 && given.matches("dns:[^:]+") ? given + ":" + port : given);
     }
 
     private static void checkSeedsAreHere(List<String> texts) {

@@ -8,6 +8,7 @@ import io.gossipdiscovery.cli.internal.DefaultPort;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
+import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -281,7 +282,11 @@ class CommandsTest {
         "file:seeds, file:seeds"
     })
     void onlyADnsSeedGetsTheFirstDefaultPort(String given, String seed) {
-        assertThat(DefaultPort.seed(given)).isEqualTo(seed);
+        assertThat(Seeds.parse(List.of(DefaultPort.seed(given)))
+                        .answers()
+                        .get(0)
+                        .source())
+                .isEqualTo(seed);
     }
 
     @Test

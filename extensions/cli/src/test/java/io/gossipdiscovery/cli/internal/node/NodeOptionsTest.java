@@ -3,12 +3,14 @@ package io.gossipdiscovery.cli.internal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
+import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 class NodeOptionsTest {
-    private record Seeds(List<String> seeds) implements SharedOptions {
+    private record Shared(List<String> seeds) implements SharedOptions {
         @Override
         public NodeConfig applyTo(NodeConfig preset) {
             return preset;
@@ -16,7 +18,7 @@ class NodeOptionsTest {
     }
 
     private static NodeConfig config(List<String> seeds, String... options) {
-        return CommandLine.populateCommand(new NodeOptions(), options).config(new Seeds(seeds));
+        return CommandLine.populateCommand(new NodeOptions(), options).config(new Shared(seeds));
     }
 
     @Test
@@ -37,7 +39,9 @@ class NodeOptionsTest {
                 "--advertise=10.0.0.7",
                 "--zone=a");
 
-        assertThat(config.seeds()).containsExactly("shop:7000", "10.0.0.8");
+        assertThat(Seeds.of(config, List.of()).answers())
+                .extracting(SeedLookup::source)
+                .containsExactly("shop:7000", "10.0.0.8");
         assertThat(config.bind().advertisedAddress()).isEqualTo("10.0.0.7");
         assertThat(config.labels()).containsEntry("zone", "a");
         assertThat(config.tuning()).isEqualTo(NodeConfig.lan().tuning());
