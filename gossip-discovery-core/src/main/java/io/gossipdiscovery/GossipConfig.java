@@ -48,7 +48,7 @@ public final class GossipConfig {
         this.settings = settings;
     }
 
-    /** Returns a builder with the defaults: a node on any free loopback port, without seeds. */
+    /** Returns a builder with the defaults: a node on any free loopback port, without seeds, and with the key in {@code ~/.gossip-discovery.key}, which is created when it is first needed. */
     public static Builder builder() {
         return new Builder();
     }
@@ -153,7 +153,7 @@ public final class GossipConfig {
         }
 
         /**
-         * Lets the node listen beyond loopback without a key. Anyone who reaches its port can then
+         * Lets the node run without a key, even beyond loopback. Anyone who reaches its port can then
          * register any service. This cannot be combined with a key.
          */
         public Builder withoutEncryption() {

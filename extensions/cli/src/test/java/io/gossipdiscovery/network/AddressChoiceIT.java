@@ -259,6 +259,7 @@ class AddressChoiceIT {
     private List<String> gossip(List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(
                 ChildProcess.java(),
+                ChildProcess.SAME_HOME,
                 "-Xmx64m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",

@@ -29,7 +29,10 @@ class PlainJavaTest {
         Path output = folder.resolve("output.txt");
 
         ProcessBuilder java = new ProcessBuilder(
-                System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1", program.toString());
+                System.getProperty("java.home") + "/bin/java",
+                "-Duser.home=" + System.getProperty("user.home"),
+                "-XX:TieredStopAtLevel=1",
+                program.toString());
         java.environment().put("CLASSPATH", classPath);
         Process process =
                 java.redirectErrorStream(true).redirectOutput(output.toFile()).start();

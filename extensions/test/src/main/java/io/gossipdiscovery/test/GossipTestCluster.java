@@ -3,6 +3,7 @@ package io.gossipdiscovery.test;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.test.internal.MemoryCluster;
 import io.gossipdiscovery.test.internal.MemoryNetwork;
@@ -29,7 +30,10 @@ public interface GossipTestCluster extends AutoCloseable {
      */
     static GossipTestCluster start(int nodes) {
         return MemoryCluster.start(
-                new MemoryNetwork(), NodeConfig.local(), Collections.nCopies(nodes, List.of()), Stream::empty);
+                new MemoryNetwork(),
+                NodeConfig.local().security(it -> it.withMode(SecurityMode.NONE)),
+                Collections.nCopies(nodes, List.of()),
+                Stream::empty);
     }
 
     /** Returns the number of nodes, including stopped ones, without the application's node. */

@@ -66,6 +66,7 @@ public final class NodeClient {
      */
     private static final long PACKET_TIMEOUT_NANOS = 5_000_000_000L;
 
+    private final NodeConfig config;
     private final String cluster;
     private final Seeds seeds;
     private final PacketReader reader;
@@ -90,6 +91,7 @@ public final class NodeClient {
     /** Creates a client whose keys may change between requests. */
     public NodeClient(NodeConfig config, Supplier<KeyRing> keys) {
         this.keys = keys;
+        this.config = config;
         cluster = config.cluster();
         seeds = Seeds.parse(config.seeds());
         reader = new PacketReader(cluster);
@@ -109,10 +111,10 @@ public final class NodeClient {
 
         private final boolean isSameCluster;
 
-        private WrongKeyException(boolean isSameCluster, int ownKey, int otherKey) {
+        private WrongKeyException(NodeConfig config, boolean isSameCluster, int ownKey, int otherKey) {
             super(
                     isSameCluster
-                            ? KeyWarnings.text(ownKey, otherKey)
+                            ? KeyWarnings.text(config, ownKey, otherKey)
                             : "it has another cluster name. If both belong together, set the same cluster");
             this.isSameCluster = isSameCluster;
         }
@@ -291,7 +293,10 @@ public final class NodeClient {
 
     /** Sends a request with one key after the other, until the node accepts one. */
     private Answer ask(Address node, Message request) throws IOException {
-        List<EncryptionKey> all = keys.get().keys();
+        // A node on another machine cannot have this user's key.
+        List<EncryptionKey> all = config.security().usesUserKey() && !node.isLoopback()
+                ? List.of(EncryptionKey.PLAIN)
+                : keys.get().keys();
         try {
             return ask(node, request, all.get(0));
         } catch (WrongKeyException refused) {
@@ -358,7 +363,7 @@ public final class NodeClient {
         }
         ByteBuffer packet = read(socket, length, deadlineNanos);
         if (PacketCipher.isRefusal(packet)) {
-            throw new WrongKeyException(cipher.isOfOwnCluster(packet), key.id(), PacketCipher.keyId(packet));
+            throw new WrongKeyException(config, cipher.isOfOwnCluster(packet), key.id(), PacketCipher.keyId(packet));
         }
         try {
             synchronized (cipher) {
@@ -367,7 +372,7 @@ public final class NodeClient {
             return reader.read(TransportKind.TCP, from, packet);
         } catch (InvalidPacketException e) {
             if (e.reason() == DropReason.UNKNOWN_KEY) { // the node accepts this key, but encrypts with another one
-                throw new WrongKeyException(true, key.id(), PacketCipher.keyId(packet));
+                throw new WrongKeyException(config, true, key.id(), PacketCipher.keyId(packet));
             }
             throw new IOException("invalid answer: " + e.reason(), e);
         }

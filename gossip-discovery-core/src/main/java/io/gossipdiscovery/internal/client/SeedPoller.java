@@ -6,7 +6,7 @@ import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.common.DaemonThreads;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.config.SecurityMode;
+import io.gossipdiscovery.internal.config.SettingName;
 import io.gossipdiscovery.internal.report.answers.CatalogUpdate;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.KeySource;
@@ -107,11 +107,6 @@ public final class SeedPoller {
         client = new NodeClient(config, () -> keys);
     }
 
-    /** Returns whether a configuration lacks the key that is required for a seed on another machine. */
-    public static boolean needsKey(NodeConfig config) {
-        return !config.security().hasKey() && config.security().mode() != SecurityMode.NONE;
-    }
-
     /** Starts to ask the seeds in the background, unless it already does. */
     public void start() {
         ScheduledExecutorService started = DaemonThreads.named("gossip-client");
@@ -208,8 +203,9 @@ public final class SeedPoller {
         /** Returns whether the seed is believed and has a peer. */
         private boolean ask(Address seed) {
             try {
-                if (!seed.isLoopback() && needsKey(config)) {
-                    throw new IOException("it is on another machine, so security.key must be set");
+                if (!seed.isLoopback() && config.security().usesUserKey()) {
+                    throw new IOException(
+                            "it is on another machine, so " + config.name(SettingName.KEY) + " must be set");
                 }
                 CatalogUpdate update = client.changes(seed, copy.request());
                 if (!isCurrent || update.hasPeer()) {

@@ -1,5 +1,8 @@
 package io.gossipdiscovery.internal.config;
 
+import static io.gossipdiscovery.internal.config.SettingName.ADVERTISE_ADDRESS;
+import static io.gossipdiscovery.internal.config.SettingName.BIND_ADDRESS;
+
 import io.gossipdiscovery.config.StartFailedException.Reason;
 import io.gossipdiscovery.model.Address;
 import java.io.Serial;
@@ -75,25 +78,25 @@ public record BindConfig(String address, int firstPort, int lastPort, String adv
      * @throws UnusableAddressException if they cannot, or if the key is missing
      */
     public void requireUsable(SecurityConfig security) {
-        requireUsable("bind.address", Address.of(address, 1), security);
+        requireUsable(BIND_ADDRESS, Address.of(address, 1), security);
         if (!advertisedAddress.isBlank()) {
             Address advertised = Address.of(advertisedAddress, 1);
             if (advertised.isWildcard()) {
                 throw new UnusableAddressException(
                         Reason.BAD_ADDRESS,
-                        "advertise.address",
+                        ADVERTISE_ADDRESS,
                         "is " + advertised.host() + ", which is not the address of one machine");
             }
-            requireUsable("advertise.address", advertised, security);
+            requireUsable(ADVERTISE_ADDRESS, advertised, security);
         }
     }
 
-    private static void requireUsable(String setting, Address address, SecurityConfig security) {
+    private static void requireUsable(SettingName setting, Address address, SecurityConfig security) {
         if (address.inet().isMulticastAddress()) {
             throw new UnusableAddressException(
                     Reason.BAD_ADDRESS, setting, "is " + address.host() + ", a multicast address");
         }
-        if (!address.isLoopback() && !security.hasKey() && security.mode() != SecurityMode.NONE) {
+        if (!address.isLoopback() && security.usesUserKey()) {
             throw new UnusableAddressException(
                     Reason.NOT_SECURED,
                     setting,
@@ -108,24 +111,34 @@ public record BindConfig(String address, int firstPort, int lastPort, String adv
         private static final long serialVersionUID = 1;
 
         private final Reason reason;
+        private final SettingName name;
 
-        private UnusableAddressException(Reason reason, String setting, String problem) {
-            super(setting, problem);
+        private UnusableAddressException(Reason reason, SettingName name, String problem) {
+            super(name.property(), problem);
             this.reason = reason;
+            this.name = name;
+        }
+
+        public SettingName name() {
+            return name;
         }
 
         public Reason reason() {
             return reason;
         }
 
-        /** Returns what the user can do, with a prefix such as "gossip.discovery." before the name of each setting. */
-        public String fix(String prefix) {
+        /** Returns what the user can do, in the words of the front end that has made the configuration. */
+        public String fix(NodeConfig config) {
             if (reason == Reason.BAD_ADDRESS) {
                 return "Set it to an IP address of this machine at which other nodes reach this one, or remove it.";
             }
-            return ("Set %1$ssecurity.key to the same key in all applications. To stay on this machine instead, remove %1$s%2$s."
-                            + " If the network is protected otherwise, set %1$ssecurity.mode to 'none', which lets everybody who reaches the port redirect calls. %3$s")
-                    .formatted(prefix, setting(), SecurityConfig.HOW_TO_CREATE_KEY);
+            return ("Set %s to the same key in all applications. To stay on this machine instead, remove %s."
+                            + " If the network is protected otherwise, use %s, which lets everybody who reaches the port redirect calls. %s")
+                    .formatted(
+                            config.name(SettingName.KEY),
+                            config.name(name),
+                            config.name(SettingName.NO_ENCRYPTION),
+                            SecurityConfig.HOW_TO_CREATE_KEY);
         }
     }
 

@@ -41,7 +41,8 @@ public record NodeConfig(
         List<String> seeds,
         SortedMap<String, String> labels,
         SecurityConfig security,
-        Map<Setting<?>, Object> tuning) {
+        Map<Setting<?>, Object> tuning,
+        Map<SettingName, String> names) {
 
     public NodeConfig {
         if (cluster == null || cluster.isBlank() || Limits.utf8Length(cluster.strip()) > Limits.NAME_BYTES) {
@@ -53,6 +54,7 @@ public record NodeConfig(
         labels = Limits.checkMetadata("labels", labels);
         Objects.requireNonNull(security, "security");
         tuning = Map.copyOf(tuning);
+        names = Map.copyOf(names);
     }
 
     /**
@@ -66,7 +68,8 @@ public record NodeConfig(
                 List.of(),
                 new TreeMap<>(),
                 new SecurityConfig(SecurityMode.AUTO, List.of(), ""),
-                Setting.defaults());
+                Setting.defaults(),
+                Map.of());
     }
 
     /** Returns settings for one machine, with shorter timeouts than {@link #lan()}. */
@@ -85,7 +88,7 @@ public record NodeConfig(
      * removed, and quotes or an unresolved placeholder are refused. Default {@code default}.
      */
     public NodeConfig cluster(String cluster) {
-        return new NodeConfig(cluster, bind, seeds, labels, security, tuning);
+        return new NodeConfig(cluster, bind, seeds, labels, security, tuning, names);
     }
 
     /**
@@ -94,7 +97,7 @@ public record NodeConfig(
      * none.
      */
     public NodeConfig seeds(List<String> seeds) {
-        return new NodeConfig(cluster, bind, seeds, labels, security, tuning);
+        return new NodeConfig(cluster, bind, seeds, labels, security, tuning, names);
     }
 
     /** Sets the seeds, as {@link #seeds(List)} does. */
@@ -107,15 +110,16 @@ public record NodeConfig(
      * Default none.
      */
     public NodeConfig labels(Map<String, String> labels) {
+
         Map<String, String> clean = new HashMap<>(labels);
         clean.computeIfPresent(NodeMetadata.REGION, Limits::cleanName);
         clean.computeIfPresent(NodeMetadata.ZONE, Limits::cleanName);
-        return new NodeConfig(cluster, bind, seeds, Limits.checkMetadata("labels", clean), security, tuning);
+        return new NodeConfig(cluster, bind, seeds, Limits.checkMetadata("labels", clean), security, tuning, names);
     }
 
     /** Sets where the node listens, and where others find it. */
     public NodeConfig bind(BindConfig bind) {
-        return new NodeConfig(cluster, bind, seeds, labels, security, tuning);
+        return new NodeConfig(cluster, bind, seeds, labels, security, tuning, names);
     }
 
     /**
@@ -133,7 +137,7 @@ public record NodeConfig(
 
     /** Sets how packets are encrypted. */
     public NodeConfig security(SecurityConfig security) {
-        return new NodeConfig(cluster, bind, seeds, labels, security, tuning);
+        return new NodeConfig(cluster, bind, seeds, labels, security, tuning, names);
     }
 
     /** Changes how packets are encrypted. The function gets the current settings. */
@@ -148,12 +152,27 @@ public record NodeConfig(
         return security(new SecurityConfig(SecurityMode.AUTO, List.of(key), ""));
     }
 
+    /** Sets how the front end spells the settings that it has. */
+    public NodeConfig names(Map<SettingName, String> names) {
+        return new NodeConfig(cluster, bind, seeds, labels, security, tuning, names);
+    }
+
+    /** Returns how a message names a setting. */
+    public String name(SettingName setting) {
+        return names.getOrDefault(setting, setting.property());
+    }
+
+    /** Fills a setting into the format of some advice. The result is empty if the front end lacks the setting. */
+    public String advice(String format, SettingName setting) {
+        return names.containsKey(setting) ? format.formatted(name(setting)) : "";
+    }
+
     /** Changes one setting. It is compared with the others only in {@link #checked}. */
     public <T> NodeConfig with(Setting<T> setting, T value) {
         setting.check(value);
         Map<Setting<?>, Object> next = new HashMap<>(tuning);
         next.put(setting, value);
-        return new NodeConfig(cluster, bind, seeds, labels, security, next);
+        return new NodeConfig(cluster, bind, seeds, labels, security, next, names);
     }
 
     @SuppressWarnings("unchecked") // with() stores only values of the setting's type

@@ -26,14 +26,14 @@ public record SecurityConfig(SecurityMode mode, List<String> keys, String keyFil
             throw new IllegalArgumentException("security.key and security.key-file are both set: remove one");
         }
         if (mode == SecurityMode.NONE && !(keys.isEmpty() && keyFile.isBlank())) {
-            throw new IllegalArgumentException("security.mode is none, but a key is set: remove one of them");
+            throw new IllegalArgumentException("encryption is switched off, but a key is set: remove one of them");
         }
         keys = List.copyOf(keys);
     }
 
     /**
      * Sets whether the node needs an encryption key. With {@code AUTO}, the default, it needs one
-     * unless it listens on loopback. With {@code NONE}, it runs without encryption on any address,
+     * unless it listens on loopback, where it {@linkplain #usesUserKey uses that of the user}. With {@code NONE}, it runs without encryption on any address,
      * and no key may be set.
      */
     public SecurityConfig withMode(SecurityMode mode) {
@@ -61,6 +61,11 @@ public record SecurityConfig(SecurityMode mode, List<String> keys, String keyFil
     /** Returns whether a key or a key file is set. */
     public boolean hasKey() {
         return !keys.isEmpty() || !keyFile.isBlank();
+    }
+
+    /** Returns whether the key in the user's home applies. It is only for loopback, so any other address needs a setting. */
+    public boolean usesUserKey() {
+        return mode == SecurityMode.AUTO && !hasKey();
     }
 
     @Override

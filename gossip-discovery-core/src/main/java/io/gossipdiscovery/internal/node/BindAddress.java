@@ -2,6 +2,9 @@ package io.gossipdiscovery.internal.node;
 
 import static io.gossipdiscovery.config.StartFailedException.Reason.BAD_ADDRESS;
 import static io.gossipdiscovery.config.StartFailedException.Reason.PORT_TAKEN;
+import static io.gossipdiscovery.internal.config.SettingName.ADVERTISE_ADDRESS;
+import static io.gossipdiscovery.internal.config.SettingName.BIND_ADDRESS;
+import static io.gossipdiscovery.internal.config.SettingName.BIND_PORT;
 
 import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.internal.common.BackgroundLog;
@@ -29,6 +32,7 @@ final class BindAddress {
 
     private static final Logger log = BackgroundLog.getLogger(Node.class);
 
+    private final NodeConfig config;
     private final BindConfig bind;
     private final Address address;
     private volatile Address advertised;
@@ -49,14 +53,16 @@ final class BindAddress {
      *     and the required encryption key is missing
      */
     BindAddress(NodeConfig config) {
+        this.config = config;
         bind = config.bind();
-        address = literal("bind.address", bind.address());
-        advertised =
-                bind.advertisedAddress().isBlank() ? address : literal("advertise.address", bind.advertisedAddress());
+        address = literal(config.name(BIND_ADDRESS), bind.address());
+        advertised = bind.advertisedAddress().isBlank()
+                ? address
+                : literal(config.name(ADVERTISE_ADDRESS), bind.advertisedAddress());
         try {
             bind.requireUsable(config.security());
         } catch (BindConfig.UnusableAddressException e) {
-            throw failure(e.reason(), null, "%s. %s", e.getMessage(), e.fix(""));
+            throw failure(e.reason(), null, "%s %s. %s", config.name(e.name()), e.problem(), e.fix(config));
         }
         isGuess = isDetected();
         if (isGuess) {
@@ -75,15 +81,16 @@ final class BindAddress {
         isFamilyFixed = towardsSeed.isPresent();
         Address chosen = towardsSeed
                 .or(OwnAddresses::likeliestAddress)
-                .orElseThrow(
-                        () -> failure(
-                                BAD_ADDRESS,
-                                null,
-                                "This machine has only loopback and link-local addresses, which other nodes cannot use: set advertise.address to the IP address at which they reach it"));
+                .orElseThrow(() -> failure(
+                        BAD_ADDRESS,
+                        null,
+                        "This machine has only loopback and link-local addresses, which other nodes cannot use: set %s to the IP address at which they reach it",
+                        config.name(ADVERTISE_ADDRESS)));
         log.info(
-                "Other nodes reach this one at {} ({}). Set advertise.address to use another address",
+                "Other nodes reach this one at {} ({}). Set {} to use another address",
                 chosen.host(),
-                towardsSeed.isPresent() ? "the route to its seeds" : "a guess, until it finds another node");
+                towardsSeed.isPresent() ? "the route to its seeds" : "a guess, until it finds another node",
+                config.name(ADVERTISE_ADDRESS));
         return chosen;
     }
 
@@ -203,18 +210,18 @@ final class BindAddress {
             return failure(
                     BAD_ADDRESS,
                     e,
-                    "bind.address %s is not an address of this machine (%s): set bind.address to"
-                            + " one that is. If other nodes reach this one at another address, set"
-                            + " advertise.address",
+                    "%s %s is not an address of this machine (%s): set %1$s to one that is. If other nodes reach this one at another address, set %s",
+                    config.name(BIND_ADDRESS),
                     bind.address(),
-                    e.getMessage());
+                    e.getMessage(),
+                    config.name(ADVERTISE_ADDRESS));
         }
         boolean isOne = bind.firstPort() == bind.lastPort();
         return failure(
                 PORT_TAKEN,
                 cause,
-                "bind.port %s is not free at %s for both TCP and UDP (%s): set bind.port to a free"
-                        + " port, or to 0 for any",
+                "%s %s is not free at %s for both TCP and UDP (%s): set %1$s to a free port, or to 0 for any",
+                config.name(BIND_PORT),
                 isOne ? bind.firstPort() : bind.firstPort() + " to " + bind.lastPort(),
                 bind.address(),
                 cause.getMessage());

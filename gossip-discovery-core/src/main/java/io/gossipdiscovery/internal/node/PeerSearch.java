@@ -1,5 +1,11 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.config.SettingName.BIND_ADDRESS;
+import static io.gossipdiscovery.internal.config.SettingName.BIND_PORT;
+import static io.gossipdiscovery.internal.config.SettingName.CLUSTER;
+import static io.gossipdiscovery.internal.config.SettingName.JOIN_REQUIRED;
+import static io.gossipdiscovery.internal.config.SettingName.SEEDS;
+
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.common.BackgroundLog;
@@ -199,6 +205,7 @@ final class PeerSearch {
         boolean areConfigured = !seeds.answers().isEmpty() && !hasDefaultSeeds();
         return new SeedEvidence(
                 areConfigured
+                        && !mayBeOthers()
                         && addresses().stream().anyMatch(it -> rejection(it).isPresent()),
                 anySeedHasAnswered(Kind.OTHER_NODE),
                 !areConfigured || isSeed());
@@ -234,8 +241,8 @@ final class PeerSearch {
                 view.self().address().toString(),
                 false,
                 "New instances cannot join the cluster '%s'.".formatted(config.cluster()),
-                "No seed has led to a member for %d minutes or longer. Tried %s. Before the next rollout, start a seed or correct the setting seeds."
-                        .formatted(LOSS.toMinutes(), String.join(", ", explain()))));
+                "No seed has led to a member for %d minutes or longer. Tried %s. Before the next rollout, start a seed or correct the setting %s."
+                        .formatted(LOSS.toMinutes(), String.join(", ", explain()), config.name(SEEDS))));
     }
 
     private boolean leadsToMember(Address seed, long nowNanos) {
@@ -258,7 +265,7 @@ final class PeerSearch {
         for (Address seed : addresses()) {
             Optional<String> rejection = refusal(seed);
             if (rejection.isPresent()) {
-                return notJoined(!hasDefaultSeeds(), "The seed %s rejects it: %s.".formatted(seed, rejection.get()));
+                return notJoined(!mayBeOthers(), "The seed %s rejects it: %s.".formatted(seed, rejection.get()));
             }
         }
         List<String> tried = nowNanos - startNanos < SILENCE.toNanos() || hasDefaultSeeds() ? List.of() : explain();
@@ -267,7 +274,8 @@ final class PeerSearch {
         }
         String effect = isSeed()
                 ? "No other seed has let it join, which is normal for the first node of a cluster."
-                : "No seed has let it join, so callers cannot find it. In a Spring application, join.required stops such a start.";
+                : "No seed has let it join, so callers cannot find it."
+                        + config.advice(" To stop such a start, set %s.", JOIN_REQUIRED);
         return notJoined(false, "%s Tried %s. %s".formatted(effect, String.join(", ", tried), advice()));
     }
 
@@ -275,6 +283,11 @@ final class PeerSearch {
         String summary = "This node has not joined the cluster '%s'.".formatted(config.cluster());
         return Optional.of(
                 new Problem(ProblemKind.NOT_JOINED, view.self().address().toString(), isCritical, summary, detail));
+    }
+
+    /** Returns whether a node that rejects this one may belong to another project or another user of this machine. */
+    private boolean mayBeOthers() {
+        return hasDefaultSeeds() || config.security().usesUserKey();
     }
 
     private boolean hasDefaultSeeds() {
@@ -285,9 +298,11 @@ final class PeerSearch {
     private String advice() {
         boolean areSeedsHere = !addresses().isEmpty() && seeds.isLoopback();
         String advice = view.self().address().isLoopback() && !areSeedsHere
-                ? "This node listens on loopback, so it cannot join nodes on other machines. To allow that, set bind.address to 0.0.0.0."
-                : "Check the settings seeds and cluster, and open the port of each node for UDP and TCP.";
-        return anySeedHasAnswered(Kind.OTHER_NODE) ? advice + WarningLogger.clientAdvice(view) : advice;
+                ? "This node listens on loopback, so it cannot join nodes on other machines. To allow that, set %s to 0.0.0.0."
+                        .formatted(config.name(BIND_ADDRESS))
+                : "Check the settings %s and %s, and open the port of each node for UDP and TCP."
+                        .formatted(config.name(SEEDS), config.name(CLUSTER));
+        return anySeedHasAnswered(Kind.OTHER_NODE) ? advice + WarningLogger.clientAdvice(config, view) : advice;
     }
 
     private void warnIfAlone(int port) {
@@ -304,9 +319,9 @@ final class PeerSearch {
             log.info("This node is the first of cluster '{}', because its seeds name only itself.", config.cluster());
         } else if (tried.isEmpty()) {
             log.warn(
-                    "Found no other node of cluster '{}', because this node has no seeds. Set seeds to"
-                            + " the address of another node.{}",
+                    "Found no other node of cluster '{}', because this node has no seeds. Set {} to the address of another node.{}",
                     config.cluster(),
+                    config.name(SEEDS),
                     portConflict(port));
         } else {
             log.warn(
@@ -326,7 +341,7 @@ final class PeerSearch {
         int first = config.bind().firstPort();
         return first == 0 || first == port
                 ? ""
-                : " Port %d is in use on this machine, so this node listens on %d. Unless another node uses that port, set bind.port to a free one, and use it in seeds."
-                        .formatted(first, port);
+                : " Port %d is in use on this machine, so this node listens on %d. Unless another node uses that port, set %s to a free one, and use it in %s."
+                        .formatted(first, port, config.name(BIND_PORT), config.name(SEEDS));
     }
 }

@@ -148,8 +148,7 @@ final class SeedChecker {
                     "it answers, but is no known member, and may be unable to reach this node at " + self.get(),
                     node);
         }
-        String reason =
-                "it advertises %s, which this node cannot reach. Set advertise.address and advertise.port there";
+        String reason = "it advertises %s, which this node cannot reach. Correct the advertised address and port there";
         return new Answer(Kind.UNUSABLE, reason.formatted(node), node);
     }
 

@@ -1,6 +1,13 @@
 package io.gossipdiscovery.internal.node;
 
+import static io.gossipdiscovery.internal.config.SettingName.ADVERTISE_ADDRESS;
+import static io.gossipdiscovery.internal.config.SettingName.ADVERTISE_PORT;
+import static io.gossipdiscovery.internal.config.SettingName.CLIENT_MODE;
+import static io.gossipdiscovery.internal.config.SettingName.INSTANCE_ADDRESS;
+import static io.gossipdiscovery.internal.config.SettingName.SHUTDOWN_GRACE;
+
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
@@ -28,6 +35,7 @@ final class WarningLogger implements SwimListener {
 
     private static final Logger log = BackgroundLog.getLogger(Node.class);
 
+    private final NodeConfig config;
     private final NodeView view;
     private final boolean hasSeeds;
     private final AtomicBoolean hasWarnedAboutEvents = new AtomicBoolean();
@@ -41,7 +49,8 @@ final class WarningLogger implements SwimListener {
     private volatile boolean isUnreached;
     private boolean ignoresMetadata;
 
-    WarningLogger(NodeView view, boolean hasSeeds) {
+    WarningLogger(NodeConfig config, NodeView view, boolean hasSeeds) {
+        this.config = config;
         this.hasSeeds = hasSeeds;
         this.view = view;
     }
@@ -61,11 +70,11 @@ final class WarningLogger implements SwimListener {
     }
 
     /** Returns a sentence that names the client mode, or an empty text if this node has instances. */
-    static String clientAdvice(NodeView view) {
+    static String clientAdvice(NodeConfig config, NodeView view) {
         return view.member(view.self().address())
                         .filter(it -> it.instances().isEmpty())
                         .isPresent()
-                ? " An application that only calls others needs no open port with gossip.discovery.mode=client."
+                ? config.advice(" An application that only calls others needs no open port with %s.", CLIENT_MODE)
                 : "";
     }
 
@@ -83,9 +92,11 @@ final class WarningLogger implements SwimListener {
             log.info("Other nodes can reach {} now", view.self().address());
         } else {
             log.warn(
-                    "Other nodes cannot reach this node at {}, and stop calling its instances. If this machine has got another IP address, a detected address follows it after 30 s. Otherwise set advertise.address and advertise.port to where they can reach it, and open the port for UDP and TCP.{}",
+                    "Other nodes cannot reach this node at {}, and stop calling its instances. If this machine has got another IP address, a detected address follows it after 30 s. Otherwise set {} and {} to where they can reach it, and open the port for UDP and TCP.{}",
                     view.self().address(),
-                    clientAdvice(view));
+                    config.name(ADVERTISE_ADDRESS),
+                    config.name(ADVERTISE_PORT),
+                    clientAdvice(config, view));
         }
     }
 
@@ -99,13 +110,14 @@ final class WarningLogger implements SwimListener {
                     log.warn(
                             "Node {} cannot connect to {} at {}:{}, although this application is"
                                     + " running. Check that this is the address that callers should"
-                                    + " use (gossip.discovery.registration.host and port), that no"
+                                    + " use{}, that no"
                                     + " firewall blocks it, and that callers accept its certificate"
                                     + " if they use TLS.",
                             caller.address(),
                             instance.service(),
                             host,
-                            port);
+                            port,
+                            config.advice(" (%s)", INSTANCE_ADDRESS));
                 }
             }
         }
@@ -123,9 +135,10 @@ final class WarningLogger implements SwimListener {
         }
         if (!members.isEmpty()) {
             log.warn(
-                    "This node is leaving, but {} members, including {}, have not acknowledged its latest events. They are notified that they have missed events. To wait longer, raise shutdown.grace.",
+                    "This node is leaving, but {} members, including {}, have not acknowledged its latest events. They are notified that they have missed events.{}",
                     members.size(),
-                    members.get(0).address());
+                    members.get(0).address(),
+                    config.advice(" To wait longer, raise %s.", SHUTDOWN_GRACE));
         } else {
             log.warn(
                     "This node stops before other nodes have confirmed its last events. If other nodes are running, they may never get them. It knows {} other nodes.",

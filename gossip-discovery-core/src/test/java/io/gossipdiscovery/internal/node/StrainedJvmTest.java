@@ -171,6 +171,7 @@ class StrainedJvmTest {
         Collections.addAll(
                 command,
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Duser.home=" + System.getProperty("user.home"),
                 option,
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",

@@ -42,7 +42,9 @@ class EncryptedTransportTest {
         Transport encrypted = new EncryptedTransport(
                 SocketTransport.bind(eventLoop, ip, 0, TcpLimits.DEFAULT),
                 new PacketCipher("default", keys, new SecureRandom()),
-                new KeyWarnings(new EventRecordingLogger(new SubstituteLogger("test", warnings, false), warnings)));
+                new KeyWarnings(
+                        new EventRecordingLogger(new SubstituteLogger("test", warnings, false), warnings),
+                        NodeConfig.lan().key(EncryptionKey.generate())));
         eventLoop.loop().submit(() -> encrypted.open(end)).syncUninterruptibly();
         Address address = Address.of(ip, encrypted.port());
 

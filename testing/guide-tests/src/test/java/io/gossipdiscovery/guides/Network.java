@@ -48,7 +48,7 @@ final class Network implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         ip(hub, "link add name switch up type bridge");
-        install("java", "'%s' %s".formatted(ChildProcess.java(), JVM_OPTIONS));
+        install("java", "'%s' '-Duser.home=%s' %s".formatted(ChildProcess.java(), directory, JVM_OPTIONS));
         install("gossip", "java -jar '%s'".formatted(GOSSIP_JAR));
         write("hosts", "127.0.0.1 localhost\n");
     }

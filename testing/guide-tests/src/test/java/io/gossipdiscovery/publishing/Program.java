@@ -32,6 +32,7 @@ final class Program implements AutoCloseable {
         folder = Files.createTempDirectory(project, "run");
         List<String> command = new ArrayList<>(List.of(
                 ChildProcess.java(),
+                ChildProcess.SAME_HOME,
                 "-XX:TieredStopAtLevel=1",
                 "-jar",
                 project.resolve("target/application.jar").toString(),

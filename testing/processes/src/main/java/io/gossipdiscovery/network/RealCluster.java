@@ -104,7 +104,7 @@ public final class RealCluster implements AutoCloseable {
     private ChildProcess startProcess(
             Class<?> main, int heapMegabytes, List<String> arguments, Consumer<String> output) {
         List<String> command = new ArrayList<>();
-        command.addAll(List.of(ChildProcess.java(), "-Xmx" + heapMegabytes + "m"));
+        command.addAll(List.of(ChildProcess.java(), ChildProcess.SAME_HOME, "-Xmx" + heapMegabytes + "m"));
         // Many JVMs share a small machine: one thread for the collector, and quick compilation.
         command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         command.add("-Dorg.slf4j.simpleLogger.defaultLogLevel=error");

@@ -23,6 +23,9 @@ import java.util.stream.Stream;
  * file.
  */
 public final class ChildProcess implements AutoCloseable {
+    /** The option that gives another JVM the home of this one, where a loopback node keeps its key. */
+    public static final String SAME_HOME = "-Duser.home=" + System.getProperty("user.home");
+
     private static final Duration END_LIMIT = Duration.ofSeconds(120);
 
     /**
@@ -152,7 +155,8 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Prepares a JVM that starts quickly, even beside several others on a small machine. */
     public static ProcessBuilder jvm(List<String> arguments) {
-        ProcessBuilder builder = new ProcessBuilder(java(), "-Xmx160m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+        ProcessBuilder builder =
+                new ProcessBuilder(java(), SAME_HOME, "-Xmx160m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
         builder.command().addAll(arguments);
         // The user may have set the key and the seeds of a real cluster.
         builder.environment().keySet().removeIf(it -> it.startsWith("GOSSIP_"));

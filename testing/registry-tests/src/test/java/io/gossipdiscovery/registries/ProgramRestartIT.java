@@ -133,7 +133,7 @@ class ProgramRestartIT {
 
     private Program run(String seed, int port, String name) throws IOException {
         List<String> agent = new ArrayList<>();
-        agent.add(ChildProcess.java());
+        agent.addAll(List.of(ChildProcess.java(), ChildProcess.SAME_HOME));
         agent.addAll(List.of("-XX:TieredStopAtLevel=1", "-jar", JAR.toString(), "agent"));
         agent.addAll(List.of("--seed", seed, "--bind-port", "0"));
         agent.addAll(List.of("--service", "orders=" + port, "--health", "/"));

@@ -28,7 +28,8 @@ public record AppProcess(ChildProcess process, AppReport report) implements Auto
 
     /** Starts the application that {@code jvmArguments} select. The name marks its output. */
     public static AppProcess start(String name, List<String> jvmArguments, List<String> properties) {
-        List<String> command = new ArrayList<>(List.of(ChildProcess.java(), "-Xmx256m", "-Dserver.port=0"));
+        List<String> command =
+                new ArrayList<>(List.of(ChildProcess.java(), ChildProcess.SAME_HOME, "-Xmx256m", "-Dserver.port=0"));
         command.addAll(jvmArguments);
         command.add("--logging.level.root=error");
         command.add("--spring.main.banner-mode=off");

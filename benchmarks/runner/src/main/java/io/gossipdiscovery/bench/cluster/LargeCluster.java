@@ -134,6 +134,7 @@ public final class LargeCluster implements Benchmark {
             this.nodes = nodes;
             List<String> command = List.of(
                     ChildProcess.java(),
+                    ChildProcess.SAME_HOME,
                     "-Xms" + (heapBytes >> 20) + "m",
                     "-Xmx" + (heapBytes >> 20) + "m",
                     "-XX:+UseParallelGC",

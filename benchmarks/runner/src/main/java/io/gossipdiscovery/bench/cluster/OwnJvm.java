@@ -22,6 +22,7 @@ record OwnJvm(String title, Class<?> main, List<String> arguments) implements Be
     public List<Row> run() throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 ChildProcess.java(),
+                ChildProcess.SAME_HOME,
                 "-Xms2g",
                 "-XX:+UseParallelGC",
                 "-XX:+UseTransparentHugePages",

@@ -243,7 +243,8 @@ public final class ClusterClient {
 
     private static String explain(IOException failure) {
         if (failure instanceof NodeClient.WrongKeyException) {
-            return "it has another key or cluster name. Set " + KEY_VARIABLE + " or --key-file, and --cluster.";
+            return "it has another key or cluster name. Set " + KEY_VARIABLE
+                    + " or --key-file, and --cluster. If the cluster has no key, add --no-encryption.";
         }
         if (failure instanceof ConnectException) {
             return "connection refused. Does the application run, and is its port open? To ask"

@@ -103,7 +103,7 @@ public final class Log implements SLF4JServiceProvider {
             }
             String text = String.valueOf(MessageFormatter.basicArrayFormat(pattern, arguments));
             Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-            System.err.println(now + " " + level + " gossip: " + TextSanitizer.escape(OptionNames.in(text)));
+            System.err.println(now + " " + level + " gossip: " + TextSanitizer.escape(text));
             if (error != null) {
                 error.printStackTrace();
             }

@@ -61,6 +61,7 @@ class ProcessedTest {
     private String run() throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Duser.home=" + System.getProperty("user.home"),
                         "-Dspring.aot.enabled=true",
                         "-cp",
                         classPath(generated),

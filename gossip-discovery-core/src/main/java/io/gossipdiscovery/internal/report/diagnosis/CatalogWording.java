@@ -122,7 +122,7 @@ final class CatalogWording {
         String summary = "A program at %s keeps sending packets with a wrong key or none."
                 .formatted(names(senders.stream().map(RejectedSender::from).sorted()));
         String detail =
-                "It cannot join. If it is one of your applications, correct its security.key. The sender is not authenticated.";
+                "It cannot join. If it is one of your applications, correct its key. The sender is not authenticated.";
         return new Problem(KEY_REJECTED, senders.get(0).from(), false, summary, detail);
     }
 

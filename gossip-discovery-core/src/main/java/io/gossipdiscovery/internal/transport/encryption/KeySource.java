@@ -1,25 +1,37 @@
 package io.gossipdiscovery.internal.transport.encryption;
 
+import static io.gossipdiscovery.internal.config.SettingName.CLIENT_MODE;
+import static io.gossipdiscovery.internal.config.SettingName.KEY;
+import static io.gossipdiscovery.internal.config.SettingName.KEY_FILE;
+
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.common.TextFile;
 import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityConfig;
 import io.gossipdiscovery.internal.config.Setting;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Reads the keys of a node from its settings, or from a file that may change. */
+/** Reads the keys of a node from its settings, from a file that may change, or from the user's home. */
 public final class KeySource {
     private static final Logger log = BackgroundLog.getLogger(KeySource.class);
 
     private final long intervalNanos;
+    private final NodeConfig settings;
     private final SecurityConfig config;
     private final String cluster;
     private final BindConfig bind;
-    private final TextFile file;
+    private final @Nullable TextFile file;
+
+    /** How messages refer to the origin of the keys. */
+    private final String place;
+
     private List<String> latest = List.of();
     private String problem = "";
 
@@ -28,7 +40,13 @@ public final class KeySource {
         this.cluster = config.cluster();
         this.bind = config.bind();
         this.intervalNanos = config.nanos(Setting.KEY_FILE_INTERVAL);
-        file = new TextFile(this.config.keyFile(), place());
+        settings = config;
+        Optional<String> userKey = this.config.usesUserKey()
+                ? UserKey.in(System.getProperty("user.home")).map(Path::toString)
+                : Optional.empty();
+        String location = userKey.orElse(this.config.keyFile());
+        place = userKey.orElse(location.isBlank() ? config.name(KEY) : "the file in " + config.name(KEY_FILE));
+        file = location.isBlank() ? null : new TextFile(location, place);
     }
 
     /**
@@ -41,9 +59,9 @@ public final class KeySource {
         KeyRing keys = parse();
         if (keys.keys().stream().anyMatch(EncryptionKey::isReadOnly)) {
             throw new IllegalArgumentException("A key in "
-                    + place()
-                    + " is a read-only key, with which no application can join. Replace it with the key of the cluster."
-                    + " If this application only calls others, set gossip.discovery.mode=client instead");
+                    + place
+                    + " is a read-only key, with which no node can join. Replace it with the key of the cluster."
+                    + settings.advice(" If this application only calls others, set %s instead", CLIENT_MODE));
         }
         return keys;
     }
@@ -59,7 +77,7 @@ public final class KeySource {
         KeyRing keys = parse();
         if (keys.keys().stream().map(EncryptionKey::isReadOnly).distinct().count() > 1) {
             throw new IllegalArgumentException(
-                    "There are read-only keys and other entries in " + place() + ". Keep only one kind");
+                    "There are read-only keys and other entries in " + place + ". Keep only one kind");
         }
         return keys;
     }
@@ -87,10 +105,11 @@ public final class KeySource {
         try {
             keys = KeyRing.parse(latest, cluster);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("Each key in " + place() + " " + e.getMessage(), e);
+            throw new IllegalArgumentException("Each key in " + place + " " + e.getMessage(), e);
         }
-        if (config.hasKey() && latest.stream().allMatch(String::isBlank)) {
-            throw new IllegalArgumentException("There is no key in " + place() + ". Write one into it");
+        if ((config.hasKey() || file != null) && latest.stream().allMatch(String::isBlank)) {
+            throw new IllegalArgumentException(
+                    "There is no key in " + place + ". Write one into it. " + SecurityConfig.HOW_TO_CREATE_KEY);
         }
         return keys;
     }
@@ -103,7 +122,7 @@ public final class KeySource {
         if (isUnprotected(cipher.keys())) {
             warnAboutPlain();
         }
-        if (!config.keyFile().isBlank()) {
+        if (file != null) {
             executor.scheduleWithFixedDelay(() -> update(cipher), intervalNanos, intervalNanos, TimeUnit.NANOSECONDS);
         }
     }
@@ -146,17 +165,11 @@ public final class KeySource {
                 "This node accepts packets that are not encrypted. Everybody who reaches its port at {} can redirect calls. {}",
                 bind.address(),
                 config.hasKey()
-                        ? "As soon as all nodes encrypt, remove 'plain' from " + place()
-                        : "Set security.key on all nodes");
+                        ? "As soon as all nodes encrypt, remove 'plain' from " + place
+                        : "Set " + settings.name(KEY) + " on all nodes");
     }
 
     private List<String> texts() {
-        return config.keyFile().isBlank()
-                ? config.keys()
-                : file.readPrivate().lines().toList();
-    }
-
-    private String place() {
-        return config.keyFile().isBlank() ? "security.key" : "the file in security.key-file";
+        return file == null ? config.keys() : file.readPrivate().lines().toList();
     }
 }

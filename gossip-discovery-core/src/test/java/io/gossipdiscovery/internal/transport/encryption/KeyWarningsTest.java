@@ -2,6 +2,7 @@ package io.gossipdiscovery.internal.transport.encryption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.model.Address;
 import java.time.Duration;
 import java.util.Queue;
@@ -17,8 +18,9 @@ class KeyWarningsTest {
     private static final Address OTHER = Address.parse("10.0.0.8:7946");
 
     private final Queue<SubstituteLoggingEvent> lines = new ConcurrentLinkedQueue<>();
-    private final KeyWarnings warnings =
-            new KeyWarnings(new EventRecordingLogger(new SubstituteLogger("test", lines, false), lines));
+    private final KeyWarnings warnings = new KeyWarnings(
+            new EventRecordingLogger(new SubstituteLogger("test", lines, false), lines),
+            NodeConfig.lan().key(EncryptionKey.generate()));
 
     @ParameterizedTest
     @CsvSource({

@@ -135,25 +135,29 @@ public final class ConfigServerLookup
                 return node.awaitCatalog(service);
             }
         }
-        return askSeeds(
-                new NodeClient(config),
-                InitialViewWaiter.limit(properties.join().waitingTime()));
+        return askSeeds(config, InitialViewWaiter.limit(properties.join().waitingTime()));
     }
 
     /**
      * Queries the seeds until one answers. The time limit applies to all lookups together rather
      * than to each one.
      */
-    private Catalog askSeeds(NodeClient reader, Duration limit) throws IOException {
+    private Catalog askSeeds(NodeConfig config, Duration limit) throws IOException {
+        NodeClient reader = new NodeClient(config);
         while (true) {
             long startNanos = System.nanoTime();
             try {
                 return reader.catalog();
-            } catch (NodeClient.WrongKeyException | NodeClient.VersionConflictException e) {
-                throw e;
             } catch (IOException e) {
+                // Without a configured key, the node that refuses may be another user's, and the right one may still
+                // start.
+                boolean isFinal = e instanceof NodeClient.VersionConflictException
+                        || e instanceof NodeClient.WrongKeyException
+                                && !config.security().usesUserKey();
                 long spentNanos = waitedNanos.addAndGet(System.nanoTime() - startNanos + RETRY_NANOS);
-                if (spentNanos >= limit.toNanos() || Thread.currentThread().isInterrupted()) {
+                if (isFinal
+                        || spentNanos >= limit.toNanos()
+                        || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
                 LockSupport.parkNanos(RETRY_NANOS);

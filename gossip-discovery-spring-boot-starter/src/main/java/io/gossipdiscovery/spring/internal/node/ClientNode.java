@@ -35,7 +35,7 @@ public final class ClientNode implements GossipNode, SmartLifecycle, AutoCloseab
         hasOwnSeeds = properties.seeds() != null && !config.seeds().isEmpty() || !moreSeeds.isEmpty();
         Seeds seeds = Seeds.of(config, moreSeeds);
         isLoopback = seeds.isLiteral() && seeds.isLoopback();
-        if (seeds.isLiteral() && !isLoopback && SeedPoller.needsKey(config)) {
+        if (seeds.isLiteral() && !isLoopback && config.security().usesUserKey()) {
             throw new InvalidGossipPropertyException(
                     "gossip.discovery.security.key",
                     "is not set, but a seed is on another machine",
@@ -162,7 +162,7 @@ public final class ClientNode implements GossipNode, SmartLifecycle, AutoCloseab
 
             @Override
             public boolean isRejected() {
-                return hasOwnSeeds && status().isRejected();
+                return hasOwnSeeds && !config.security().usesUserKey() && status().isRejected();
             }
 
             @Override

@@ -19,6 +19,7 @@ import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.InvalidSettingException;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.Setting;
+import io.gossipdiscovery.internal.config.SettingName;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.NodeMetadata;
@@ -33,6 +34,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.commons.util.InetUtilsProperties;
 import org.springframework.util.StringUtils;
@@ -44,6 +47,9 @@ public final class ConfigMapping {
      * own port number, so all nodes must use the same port.
      */
     private static final String DNS = "dns:";
+
+    private static final Map<SettingName, String> NAMES =
+            Stream.of(SettingName.values()).collect(Collectors.toMap(it -> it, it -> PREFIX + "." + it.property()));
 
     private ConfigMapping() {}
 
@@ -66,6 +72,7 @@ public final class ConfigMapping {
                 preset(properties.preset(), BindMapping.bound(properties).isLoopback());
         List<String> seeds = seeds(properties);
         NodeConfig config = checked(PREFIX + ".cluster", () -> preset.cluster(properties.cluster()))
+                .names(NAMES)
                 .seeds(seeds)
                 .bind(BindMapping.toConfig(properties, seeds, inetUtils))
                 .labels(labels(properties))
@@ -73,7 +80,7 @@ public final class ConfigMapping {
         try {
             config.bind().requireUsable(config.security());
         } catch (BindConfig.UnusableAddressException e) {
-            throw new InvalidGossipPropertyException(PREFIX + "." + e.setting(), e.problem(), e.fix(PREFIX + "."));
+            throw new InvalidGossipPropertyException(PREFIX + "." + e.setting(), e.problem(), e.fix(config));
         }
         config = tuned(config, properties);
         SecurityMapping.requireValidKeys(config, properties.mode());
@@ -85,6 +92,7 @@ public final class ConfigMapping {
         requireNotNegative(PREFIX + ".join.timeout", properties.join().waitingTime());
         NodeConfig config = checked(
                         PREFIX + ".cluster", () -> NodeConfig.local().cluster(properties.cluster()))
+                .names(NAMES)
                 .seeds(seeds(properties))
                 .security(SecurityMapping.toConfig(properties.security()));
         SecurityMapping.requireValidKeys(config, properties.mode());

@@ -15,7 +15,7 @@ final class ReadOnlyKeyCommand extends ClusterCommand {
     @Override
     Answer ask(ClusterClient cluster) {
         List<String> keys = new KeySource(cluster.config()).readOnlyTexts();
-        if (keys.isEmpty()) {
+        if (keys.isEmpty() || !cluster.config().security().hasKey()) {
             throw gossip.wrongUsage("Set the key of the cluster in " + Gossip.KEY_VARIABLE + " or --key-file.");
         }
         return Answer.of(keys);

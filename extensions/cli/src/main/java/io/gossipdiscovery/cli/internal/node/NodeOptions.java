@@ -1,10 +1,8 @@
 package io.gossipdiscovery.cli.internal.node;
 
 import io.gossipdiscovery.cli.internal.DefaultPort;
-import io.gossipdiscovery.cli.internal.OptionNames;
 import io.gossipdiscovery.config.StartFailedException;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
@@ -57,11 +55,6 @@ final class NodeOptions {
     @Option(names = "--zone", paramLabel = "NAME", description = "Availability zone")
     private String zone = "";
 
-    @Option(
-            names = "--no-encryption",
-            description = "Join a cluster without a key. Everybody who reaches the port can redirect calls")
-    private boolean isPlain;
-
     /**
      * Starts a node. It joins in the background.
      *
@@ -75,8 +68,8 @@ final class NodeOptions {
         try {
             NodeConfig config = config(shared);
             return start(config, address -> firstInstances.apply(address, config.labels()));
-        } catch (IllegalArgumentException | StartFailedException e) {
-            throw new IllegalArgumentException(OptionNames.in(String.valueOf(e.getMessage())), e);
+        } catch (StartFailedException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
         }
     }
 
@@ -103,6 +96,9 @@ final class NodeOptions {
 
     NodeConfig config(SharedOptions shared) {
         Address bound = ip("--bind", bind);
+        if (bindPort != null && (bindPort < 0 || bindPort > 65535) || advertisePort < 0 || advertisePort > 65535) {
+            throw new IllegalArgumentException("--bind-port and --advertise-port must be 0 to 65535.");
+        }
         List<String> seeds = shared.seeds().isEmpty()
                 ? DefaultSeeds.of(bound)
                 : shared.seeds().stream().map(DefaultPort::seed).toList();
@@ -113,7 +109,6 @@ final class NodeOptions {
         return shared.applyTo(bound.isLoopback() ? NodeConfig.local() : NodeConfig.lan())
                 .seeds(seeds)
                 .labels(zone.isBlank() ? Map.of() : Map.of(NodeMetadata.ZONE, zone))
-                .security(it -> isPlain ? it.withMode(SecurityMode.NONE) : it)
                 .bind(it -> it.withAddress(bound.host())
                         .withPorts(
                                 bindPort == null ? DefaultSeeds.FIRST_PORT : bindPort,
