@@ -30,7 +30,7 @@ class StartupErrorsTest {
                 "security.key=KEY,${NEXT_KEY}|NEXT_KEY is not set",
                 "security.key-file=${KEY_FILE}|KEY_FILE is not set",
                 "security.key=KEY KEY|openssl rand -base64 32",
-                "security.key=read-KEY|is a read-only key, with which no application can join",
+                "security.key=read-KEY|is a read-only key, with which no node can join",
                 "security.key-file=KEY|Cannot read the file"
             })
     void noErrorAboutTheKeyContainsAKey(String setting, String text, CapturedOutput output) {

@@ -132,9 +132,10 @@ public record BindConfig(String address, int firstPort, int lastPort, String adv
             if (reason == Reason.BAD_ADDRESS) {
                 return "Set it to an IP address of this machine at which other nodes reach this one, or remove it.";
             }
-            return ("Set %s to the same key in all applications. To stay on this machine instead, remove %s."
+            return ("Set %s or %s to the same key in all applications. To stay on this machine instead, remove %s."
                             + " If the network is protected otherwise, use %s, which lets everybody who reaches the port redirect calls. %s")
                     .formatted(
+                            config.name(SettingName.KEY_FILE),
                             config.name(SettingName.KEY),
                             config.name(name),
                             config.name(SettingName.NO_ENCRYPTION),

@@ -285,6 +285,11 @@ final class PeerSearch {
                 new Problem(ProblemKind.NOT_JOINED, view.self().address().toString(), isCritical, summary, detail));
     }
 
+    /** Returns whether another project or user of this machine has the seed's address, so that waiting for it is in vain. */
+    boolean belongsToOthers(Address seed) {
+        return mayBeOthers() && refusal(seed).isPresent();
+    }
+
     /** Returns whether a node that rejects this one may belong to another project or another user of this machine. */
     private boolean mayBeOthers() {
         return hasDefaultSeeds() || config.security().usesUserKey();

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.PacketWriter;
@@ -124,14 +125,16 @@ class HostileInputTest {
         await("all are counted")
                 .until(() ->
                         rejections(node).values().stream().mapToLong(n -> n).sum() == all.size());
-        GossipDiscovery two = nodes.start(node);
+        GossipDiscovery two = nodes.startWith(config ->
+                config.seeds(node.self().address().toString()).security(it -> it.withMode(SecurityMode.NONE)));
         two.register(instance("stock", "1"));
         awaitAllKnown(node, two);
         awaitListed(node, "stock", "1");
     }
 
     private GossipDiscovery start(Duration frameTimeout) {
-        NodeConfig config = NodeConfig.local().cluster(CLUSTER).bind("127.0.0.1", 0);
+        NodeConfig config =
+                NodeConfig.local().cluster(CLUSTER).bind("127.0.0.1", 0).security(it -> it.withMode(SecurityMode.NONE));
         return nodes.add(
                 Node.start(config, List.of(), Network.sockets(withFrameTimeout(TcpLimits.DEFAULT, frameTimeout))));
     }

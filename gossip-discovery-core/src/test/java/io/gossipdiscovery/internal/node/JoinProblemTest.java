@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.SecurityMode;
+import io.gossipdiscovery.internal.config.SettingName;
 import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.ProblemKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -21,7 +24,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node that cannot join says why. */
 class JoinProblemTest {
-    private static final NodeConfig CONFIG = NodeConfig.local().cluster("test").bind("127.0.0.1", 0);
+    private static final NodeConfig CONFIG = NodeConfig.local()
+            .cluster("test")
+            .bind("127.0.0.1", 0)
+            .names(Map.of(SettingName.JOIN_REQUIRED, "join.required"));
 
     /** Is never assigned as a free port. */
     private static final String GONE = "127.0.0.1:1";
@@ -58,6 +64,22 @@ class JoinProblemTest {
         assertThat(seed.counters().snapshot().get("rejected.corrupt")).isZero();
         assertThat(later(seed)).isEmpty();
         assertThat(node.diagnostics().seedEvidence().isRejected()).isEqualTo(seedCluster.equals("test"));
+    }
+
+    @Test
+    void anotherUsersNodeIsOnlyAWarningThatSaysHowToShareACluster() {
+        Node stranger = start(withKey("A"));
+        long before = System.nanoTime();
+        Node node = start(CONFIG.seeds(address(stranger).toString()));
+
+        await("the node is rejected").until(() -> node.diagnostics().belongsToOthers(address(stranger)));
+
+        Problem problem = node.joinProblem(before).orElseThrow();
+        assertThat(problem.severity()).isEqualTo(Problem.Severity.WARNING);
+        assertThat(problem.detail())
+                .contains("may belong to another user", "To share a cluster, set the same security.key");
+        assertThat(node.diagnostics().seedEvidence().isRejected()).isFalse();
+        assertThat(node.members()).hasSize(1);
     }
 
     @Test
@@ -189,7 +211,9 @@ class JoinProblemTest {
     }
 
     private static NodeConfig withKey(String letter) {
-        return letter == null ? CONFIG : CONFIG.key(letter.repeat(42) + "A=");
+        return letter == null
+                ? CONFIG.security(it -> it.withMode(SecurityMode.NONE))
+                : CONFIG.key(letter.repeat(42) + "A=");
     }
 
     private static Address address(Node node) {

@@ -118,7 +118,8 @@ class StartTest {
         BindConfig all = NodeConfig.lan().bind().withAddress("0.0.0.0").withAdvertisedAddress("127.0.0.1");
         NodeConfig config = config(all).security(it -> it.withMode(SecurityMode.NONE));
         GossipDiscovery one = nodes.add(Node.start(config));
-        GossipDiscovery two = nodes.start(one);
+        GossipDiscovery two =
+                nodes.startWith(it -> it.seeds(one.self().address().toString()).security(config.security()));
         Nodes.awaitAllKnown(one, two);
     }
 
@@ -147,8 +148,9 @@ class StartTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "",
                 "7946",
+                "10.77.3",
+                "10.77.0.256",
                 "host:",
                 ":7946",
                 "host:0",

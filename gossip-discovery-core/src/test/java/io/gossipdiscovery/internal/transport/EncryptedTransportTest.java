@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
@@ -49,7 +50,8 @@ class EncryptedTransportTest {
         Address address = Address.of(ip, encrypted.port());
 
         assertThatExceptionOfType(NodeClient.WrongKeyException.class)
-                .isThrownBy(() -> new NodeClient(NodeConfig.lan()).members(address));
+                .isThrownBy(() -> new NodeClient(NodeConfig.lan().security(it -> it.withMode(SecurityMode.NONE)))
+                        .members(address));
         assertThat(end.rejections).contains(DropReason.NOT_ENCRYPTED);
         assertThat(warnings).isEmpty();
 

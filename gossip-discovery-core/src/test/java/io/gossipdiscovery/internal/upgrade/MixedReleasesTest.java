@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.node.Nodes;
@@ -195,7 +196,7 @@ class MixedReleasesTest {
 
     private static NodeConfig config(String key) {
         NodeConfig config = NodeConfig.local().cluster(CLUSTER).bind("127.0.0.1", 0);
-        return key.equals("plain") ? config : config.key(key);
+        return key.equals("plain") ? config.security(it -> it.withMode(SecurityMode.NONE)) : config.key(key);
     }
 
     private static PacketCipher cipher(String key) {

@@ -203,8 +203,7 @@ public record GossipDiscoveryProperties(
      *     list several. The node encrypts with the first key and decrypts with any of them.
      * @param keyFile File with one key per line, instead of 'security.key'. The file is reloaded
      *     when it changes.
-     * @param mode Whether a key is required to listen on a non-loopback address. 'auto' requires a
-     *     key, 'none' does not.
+     * @param mode Whether gossip needs a key. With 'auto', a node without a configured key listens only on loopback, and uses the key in '~/.gossip-discovery.key'. With 'none', gossip is not encrypted on any address.
      */
     @UnstableApi
     public record Security(

@@ -87,7 +87,7 @@ class ActuatorTest {
                         "rejections",
                         "minutes")
                 .containsEntry("id", self.toString())
-                .containsEntry("encryption", "OFF")
+                .containsEntry("encryption", "ON")
                 .containsEntry(
                         "detection", Map.of("preset", "LOCAL", "suspectAfterMillis", 950, "removedAfterMillis", 2450));
         assertThat(JsonPath.<Map<String, Object>>read(json, "$.members[0]"))
@@ -209,7 +209,7 @@ class ActuatorTest {
                         "keys",
                         "membersWithoutLastKey")
                 .containsEntry("isolated", false)
-                .containsEntry("encryption", "off")
+                .containsEntry("encryption", "on")
                 .extractingByKey("members", MAP)
                 .containsKey("ALIVE");
     }

@@ -25,7 +25,7 @@ class KeyWarningsTest {
     @ParameterizedTest
     @CsvSource({
         "0x5c, 0xa1, another key (its id is a1, not 5c). Set the same security.key",
-        "0x5c, 0x00, does not encrypt its packets. Set security.key there",
+        "0x5c, 0x00, does not encrypt its packets. Give it the key",
         "0x00, 0xa1, this node has no key. Set security.key here",
         "0x5c, 0x5c, another cluster name"
     })
@@ -48,7 +48,10 @@ class KeyWarningsTest {
 
     @Test
     void twoProjectsWithoutAKeyDoNotWarnOfEachOther() {
-        warnings.keysDiffer(OTHER, 0, 0, 0);
+        KeyWarnings unconfigured = new KeyWarnings(
+                new EventRecordingLogger(new SubstituteLogger("test", lines, false), lines), NodeConfig.lan());
+        unconfigured.keysDiffer(OTHER, 0, 0, 0);
+        unconfigured.keysDiffer(OTHER, 0x5c, 0x5c, 0);
 
         assertThat(lines).isEmpty();
     }

@@ -76,7 +76,11 @@ record JoinGateInputs(Node node, List<String> readySeeds, boolean hasFallback) i
                 || seeds.stream()
                         .flatMap(seed -> seed.missingGroups(it -> !isSelf(it) && isMember(it)).stream())
                         .distinct()
-                        .anyMatch(ports -> mayRunNode(ports, it -> isSelf(it) ? TcpProbe.Result.REFUSED : probe(it)));
+                        .anyMatch(ports -> mayRunNode(
+                                ports,
+                                it -> isSelf(it) || node.diagnostics().belongsToOthers(it)
+                                        ? TcpProbe.Result.REFUSED
+                                        : probe(it)));
     }
 
     /**

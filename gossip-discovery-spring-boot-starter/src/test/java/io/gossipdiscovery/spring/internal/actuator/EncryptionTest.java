@@ -89,7 +89,8 @@ class EncryptionTest {
     /** Advertises an address of another machine, but listens on loopback. */
     @ParameterizedTest
     @CsvSource({
-        "127.0.0.1, auto, '', off",
+        "127.0.0.1, none, '', off",
+        "127.0.0.1, auto, '', on",
         "127.0.0.1, auto, key, on",
         "192.0.2.77, auto, key, on",
         "192.0.2.77, auto, 'key,plain', unprotected",

@@ -211,8 +211,8 @@ class ConfigMappingTest {
             value = {
                 "bind.address=127.1|bind.address is '127.1'|such as 127.0.0.1",
                 "bind.address=300.1.1.1|bind.address is '300.1.1.1'|such as 127.0.0.1",
-                "bind.address=10.0.0.7|bind.address is 10.0.0.7|security.mode to 'none'",
-                "bind.address=0.0.0.0|bind.address is 0.0.0.0|security.mode to 'none'",
+                "bind.address=10.0.0.7|bind.address is 10.0.0.7|gossip.discovery.security.mode=none",
+                "bind.address=0.0.0.0|bind.address is 0.0.0.0|gossip.discovery.security.mode=none",
                 "bind.address=ff02::1|bind.address is ff02:|an IP address of this machine",
                 "registration.health-check-interval=10|registration.health-check-interval is less than|such as 10s",
                 "bind.port=70000|bind.port is invalid|within these bounds",
@@ -266,7 +266,7 @@ class ConfigMappingTest {
                         "gossip.discovery.security.key",
                         "openssl rand -base64 32",
                         "remove gossip.discovery.bind.address",
-                        "security.mode to 'none'");
+                        "gossip.discovery.security.mode=none");
     }
 
     @Test

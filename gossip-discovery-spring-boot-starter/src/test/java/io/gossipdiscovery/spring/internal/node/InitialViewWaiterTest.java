@@ -166,10 +166,7 @@ class InitialViewWaiterTest {
             new InitialViewWaiter(node.discovery(), joinTimeout, local).await("stock");
 
             assertThat(node.catalog().all("stock")).hasSize(isSame ? 1 : 0);
-            assertThat(output).doesNotContainPattern("WARN.*A lookup of");
-            assertThat(output.getAll().contains("A lookup of"))
-                    .as("the lookup has waited in vain")
-                    .isEqualTo(!isSame);
+            assertThat(output).as("a lookup has waited in vain").doesNotContain("A lookup of");
         }
     }
 

@@ -150,7 +150,7 @@ class StartupJoinTest {
 
     @Test
     void anApplicationThatNobodyCanReachIsNotReady(CapturedOutput output) throws Exception {
-        seeds.set(List.of(startStock()));
+        seeds.set(List.of(startStock("gossip.discovery.security.mode=none")));
 
         // A socket on loopback sends nothing to this address, which is reserved for documentation.
         CompletableFuture<ConfigurableApplicationContext> run =

@@ -62,6 +62,7 @@ class TestIsolationTest {
             assertThat(config.seeds()).isEmpty();
             assertThat(config.bind().firstPort()).isZero();
             assertThat(config.bind().lastPort()).isZero();
+            assertThat(config.security().usesUserKey()).isFalse();
         });
         assertThat(one.cluster()).isNotEqualTo(other.cluster());
     }

@@ -18,7 +18,7 @@ class NodeUsageTest {
             delimiter = '|',
             value = {
                 "agent --bind 10.1.2.3|Set --key-file or GOSSIP_DISCOVERY_SECURITY_KEY",
-                "agent --bind 10.1.2.3|add --no-encryption",
+                "agent --bind 10.1.2.3|use --no-encryption",
                 "agent --bind localhost|--bind is 'localhost'",
                 "agent --seed 192.0.2.77|add --bind 0.0.0.0",
                 "agent --consul 0.0.0.0:0 ALONE|Set --token-file",
