@@ -25,7 +25,7 @@
             **/RestartingApplication.java,**/ShopApplication.java,**/ImpostorTest.java,**/OutlierInstanceTest.java,**/OwnRulesTest.java,
             **/AdminServerTest.java,**/AspectsTest.java,**/Eureka.java,**/GatewaySignalsTest.java,**/TimeoutRecipesTest.java,
             **/ServedRequestsTest.java,**/MissingServiceTest.java,**/LostInstanceTest.java,**/StoreProcess.java,
-            **/GuidePropertiesTest.java,**/PriceChanged.java,test/resources/**</boot3.included>
+            **/GatewayRoutesTest.java,**/GuidePropertiesTest.java,**/PriceChanged.java,test/resources/**</boot3.included>
     </properties>
 
     <dependencies>
