@@ -3,13 +3,13 @@ package io.gossipdiscovery.spring.autoconfigure;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.loadbalancer.OwnRoutesFirst;
+import io.gossipdiscovery.spring.internal.properties.ConditionalOnSwitches;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.util.List;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.cloud.client.ReactiveCommonsClientAutoConfiguration;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClientAutoConfiguration;
@@ -41,10 +41,7 @@ public final class GossipReactiveAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    @ConditionalOnProperty(
-            name = "spring.cloud.discovery.reactive.enabled",
-            havingValue = "true",
-            matchIfMissing = true)
+    @ConditionalOnSwitches("spring.cloud.discovery.reactive.enabled")
     GossipReactiveDiscoveryClient gossipReactiveDiscoveryClient(ApplicationRouting routing) {
         return new GossipReactiveDiscoveryClient(routing.client());
     }

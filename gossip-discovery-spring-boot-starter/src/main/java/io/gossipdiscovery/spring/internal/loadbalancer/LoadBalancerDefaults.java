@@ -77,8 +77,10 @@ public final class LoadBalancerDefaults implements EnvironmentPostProcessor, Ord
 
     private static void copy(
             ConfigurableEnvironment environment, String from, String to, Map<String, Object> defaults) {
-        if (StringUtils.hasText(environment.getProperty(from)) && !StringUtils.hasText(environment.getProperty(to))) {
-            defaults.put(to, "${" + from + "}");
+        String zone = environment.getProperty(from, "");
+        if (StringUtils.hasText(zone) && !StringUtils.hasText(environment.getProperty(to))) {
+            // Instances announce a trimmed zone. A placeholder cannot trim, but it follows later changes.
+            defaults.put(to, zone.equals(zone.strip()) ? "${" + from + "}" : zone.strip());
         }
     }
 

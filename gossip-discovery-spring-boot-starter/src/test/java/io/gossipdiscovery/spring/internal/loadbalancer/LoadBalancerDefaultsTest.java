@@ -25,6 +25,15 @@ class LoadBalancerDefaultsTest {
 
     private final MockEnvironment environment = new MockEnvironment();
 
+    @Test
+    void theLoadBalancerPrefersTheTrimmedZoneThatInstancesAnnounce() {
+        MockEnvironment typed = new MockEnvironment().withProperty(LoadBalancerDefaults.OWN_ZONE, "north \n");
+
+        new LoadBalancerDefaults().postProcessEnvironment(typed, new SpringApplication());
+
+        assertThat(typed.getProperty(LoadBalancerDefaults.CALLER_ZONE)).isEqualTo("north");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "a,,a,a", ",a,a,a", "a,b,a,b", ",,,",
