@@ -122,7 +122,7 @@ public final class KeySource {
         if (isUnprotected(cipher.keys())) {
             warnAboutPlain();
         }
-        if (file != null) {
+        if (!config.keyFile().isBlank()) {
             executor.scheduleWithFixedDelay(() -> update(cipher), intervalNanos, intervalNanos, TimeUnit.NANOSECONDS);
         }
     }
