@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.autoconfigure;
 import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
@@ -16,9 +15,7 @@ final class OnOnlyFallbackCondition extends SpringBootCondition {
     public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
         Environment environment = context.getEnvironment();
         return new ConditionOutcome(
-                !Binder.get(environment)
-                                .bind("gossip.discovery.enabled", Boolean.class)
-                                .orElse(true)
+                !environment.getProperty("gossip.discovery.enabled", Boolean.class, true)
                         && StringUtils.hasText(environment.getProperty(FallbackTemplate.PROPERTY)),
                 "requires gossip.discovery.enabled=false and " + FallbackTemplate.PROPERTY);
     }

@@ -27,9 +27,12 @@ public final class MalformedCookies implements BeanPostProcessor, AopInfrastruct
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        boolean isFilter = bean.getClass() == ReactorLoadBalancerExchangeFilterFunction.class
-                || bean.getClass() == RetryableLoadBalancerExchangeFilterFunction.class;
-        if (!isFilter || NativeDetector.inNativeImage()) {
+        boolean isFilter = bean instanceof ReactorLoadBalancerExchangeFilterFunction
+                || bean instanceof RetryableLoadBalancerExchangeFilterFunction;
+        // A proxy would break an application's own subclass, if that has final methods or public fields.
+        if (!isFilter
+                || !bean.getClass().getName().matches("(org\\.springframework|io\\.gossipdiscovery)\\..*")
+                || NativeDetector.inNativeImage()) {
             return bean;
         }
         ExchangeFilterFunction lenient = (request, next) -> ((ExchangeFilterFunction) bean)
