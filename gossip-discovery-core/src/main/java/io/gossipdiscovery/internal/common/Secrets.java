@@ -11,29 +11,26 @@ import java.util.regex.Pattern;
 public final class Secrets {
     private static final String MASK = "******";
 
-    /** The end of a secret's name. The short words must come last, because of names such as {@code author}. */
-    private static final String NAME =
-            "(?i)(?:(?:passw|passphrase|secret|token|credential|authorization)[^=&;?]*+|keys?|pwd|pass|auth)";
+    /** The end of a secret's name. Only a number or a format may follow a short word, because of names such as {@code author}. */
+    private static final String NAME = "(?i)(?:(?:passw|passphrase|secret|token|credential|authorization)[^=&;?]*+"
+            + "|(?:keys?|pwd?|pass|auth|jwt|cookies?|sig|signature)(?:[-._\\[]?(?:\\d++]?|pem))?)";
 
     private static final Pattern SECRET_NAME = Pattern.compile(NAME + "$");
 
-    /** A parameter, such as the one in {@code jdbc:postgresql://db/shop?password=x}. */
-    private static final Pattern PARAMETER = Pattern.compile("(" + NAME + "=)[^&;]+");
-
-    /** The user and password of a URL. The user may be a token, and people do not always escape the password. */
-    private static final Pattern USER_INFO = Pattern.compile("//(?:[^/:\\s\\[]*+:(?!\\d+/)\\S*|[^/\\s]+)@");
+    /**
+     * A parameter with such a name, or the user and password of a URL, also in Oracle's form. The user may be a token, and
+     * people do not always escape the password, so nobody can tell where the secret ends.
+     */
+    private static final Pattern SECRET_VALUE =
+            Pattern.compile(NAME + "=[^&;]|//(?:[^/:\\s\\[]*+:(?!\\d+/)\\S*|[^/\\s]+)@|jdbc:oracle:\\w+:[^@]++@");
 
     private Secrets() {}
 
-    /** Returns a sorted copy in which each secret is replaced by asterisks. */
+    /** Returns a sorted copy in which each value with a secret is replaced by asterisks. */
     public static Map<String, String> mask(Map<String, String> entries) {
         Map<String, String> masked = new TreeMap<>(entries);
-        masked.replaceAll((name, value) -> SECRET_NAME.matcher(name).find() ? MASK : maskUrls(value));
+        masked.replaceAll((name, value) ->
+                SECRET_NAME.matcher(name).find() || SECRET_VALUE.matcher(value).find() ? MASK : value);
         return masked;
-    }
-
-    private static String maskUrls(String value) {
-        String withoutUser = USER_INFO.matcher(value).replaceAll("//" + MASK + "@");
-        return PARAMETER.matcher(withoutUser).replaceAll("$1" + MASK);
     }
 }

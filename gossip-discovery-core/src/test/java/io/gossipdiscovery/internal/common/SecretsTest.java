@@ -25,6 +25,12 @@ class SecretsTest {
                 "aws.credentials.file",
                 "Authorization",
                 "basic-auth",
+                "api-key-2",
+                "keys[0]",
+                "private-key-pem",
+                "db.pw",
+                "jwt",
+                "cookie",
                 "ssl.passphrase"
             })
     void theValueOfANameThatLooksSecretIsMasked(String name) {
@@ -32,19 +38,24 @@ class SecretsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            https://app:x@db:5432/shop               | https://******@db:5432/shop
-            redis://:x@cache                         | redis://******@cache
-            https://x@git.example.com/shop           | https://******@git.example.com/shop
-            amqp://app:a@b/c+d@queue                 | amqp://******@queue
-            amqp://me@example.com:x@queue            | amqp://******@queue
-            http://a:x@one http://b:y@two            | http://******@one http://******@two
-            jdbc:mysql://db/s?user=a&password=x&b=1  | jdbc:mysql://db/s?user=a&password=******&b=1
-            jdbc:sqlserver://db;Password=x y;b=1     | jdbc:sqlserver://db;Password=******;b=1
-            https://hooks/1?access_token=x           | https://hooks/1?access_token=******
-            """)
-    void thePasswordOfAUrlIsMasked(String value, String shown) {
-        assertThat(Secrets.mask(Map.of("url", value))).containsEntry("url", shown);
+    @ValueSource(
+            strings = {
+                "https://app:x@db:5432/shop",
+                "redis://:x@cache",
+                "https://x@git.example.com/shop",
+                "amqp://app:a@b/c+d@queue",
+                "amqp://me@example.com:x@queue",
+                "http://a:x@one http://b:y@two",
+                "http://a:x@e1/eureka,http://a:x@e2/eureka",
+                "jdbc:mysql://db/s?user=a&password=x&b=1",
+                "jdbc:sqlserver://db;Password=x y;b=1",
+                "jdbc:sqlserver://db;password={a;x}",
+                "jdbc:oracle:thin:scott/x@db:1521/shop",
+                "https://blobs/1?sv=2&sig=x",
+                "https://hooks/1?access_token=x"
+            })
+    void aValueThatContainsAPasswordIsMasked(String value) {
+        assertThat(Secrets.mask(Map.of("url", value))).containsEntry("url", "******");
     }
 
     @ParameterizedTest
@@ -54,6 +65,8 @@ class SecretsTest {
         "keycloak.realm, shop",
         "gossip-id, 1f",
         "zone, a",
+        "jwt.issuer, https://id",
+        "db, jdbc:oracle:thin:@db:1521/shop",
         "management.context-path, /actuator",
         "docs, http://wiki:8080/@team",
         "docs, http://[::1]:80/@team",

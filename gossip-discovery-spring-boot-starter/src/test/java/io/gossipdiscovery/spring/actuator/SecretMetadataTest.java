@@ -64,7 +64,10 @@ class SecretMetadataTest {
 
     private static void assertMasked(ConfigurableApplicationContext shop) {
         for (String path : List.of("gossip", "gossip/targets")) {
-            assertThat(get(shop, path)).as(path).contains("sales", "@db/stock").doesNotContain("hunter2");
+            assertThat(get(shop, path))
+                    .as(path)
+                    .contains("sales", "db\":\"******\"")
+                    .doesNotContain("hunter2");
         }
         for (String path : List.of("health", "info", "serviceregistry", "gossip/services/stock")) {
             assertThat(get(shop, path)).as(path).doesNotContain("hunter2");
