@@ -31,6 +31,7 @@ class GatewayRoutesTest {
             List.of("409", "5", "Path=/orders/late"),
             List.of("410", "9", "Path=/{*rest}", "Query=rest"),
             List.of("411", "9", "Path=/**"),
+            List.of("414", "100", "Path=/*/actuator/**"),
             List.of("412", "-1", "Query=first"));
 
     @Test
@@ -42,9 +43,11 @@ class GatewayRoutesTest {
             await().atMost(LIMIT).until(() -> status(gateway, "/orders/port") == 200);
 
             assertThat(status(gateway, "/orders/admin/users")).isEqualTo(403);
+            assertThat(status(gateway, "/orders/admin/users?everything")).isEqualTo(403);
+            assertThat(status(gateway, "/orders/actuator/env")).isEqualTo(414);
             for (String path : List.of(
                     "/orders/admin/users",
-                    "/orders/admin/users?everything",
+                    "/unknown/actuator/env",
                     "/orders/secret/1",
                     "/orders/canary",
                     "/orders/late",

@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.springframework.cloud.gateway.handler.AsyncPredicate;
 import org.springframework.cloud.gateway.handler.predicate.PathRoutePredicateFactory;
 import org.springframework.cloud.gateway.route.CachingRouteLocator;
 import org.springframework.cloud.gateway.route.Route;
@@ -21,6 +22,9 @@ import reactor.core.publisher.Mono;
 public final class OwnRoutesFirst {
     private static final Pattern ANY_PATH = Pattern.compile("/?(\\*\\*|\\{\\*\\w+})");
 
+    /** The attribute with the URI that a route of the locator has matched. A forwarded request has another URI. */
+    private static final String LOCATED_URI = OwnRoutesFirst.class.getName() + ".uri";
+
     private final String locatorPrefix;
     private final RouteLocator cached;
 
@@ -33,7 +37,9 @@ public final class OwnRoutesFirst {
         this.locatorPrefix = locatorPrefix;
         cached = new CachingRouteLocator(() -> Flux.fromIterable(sources)
                 .flatMapSequential(RouteLocator::getRoutes)
-                .map(it -> it.getId().startsWith(locatorPrefix) ? declining(it) : it));
+                .map(it -> it.getId().startsWith(locatorPrefix)
+                        ? restricted(it, this::matchesNoOwnRoute)
+                        : isCatchAll(it) ? restricted(it, OwnRoutesFirst::matchedNoLocatorRoute) : it));
     }
 
     /** Returns the routes, in the cache that the gateway refreshes. */
@@ -41,18 +47,24 @@ public final class OwnRoutesFirst {
         return cached;
     }
 
-    private Route declining(Route route) {
+    private static Route restricted(Route route, AsyncPredicate<ServerWebExchange> condition) {
         return Route.async()
                 .id(route.getId())
                 .uri(route.getUri())
                 .order(route.getOrder())
                 .filters(route.getFilters())
                 .metadata(route.getMetadata())
-                .asyncPredicate(route.getPredicate().and(this::matchesNoOwnRoute))
+                .asyncPredicate(route.getPredicate().and(condition))
                 .build();
     }
 
+    /** A catch-all must not take the request that the locator has left to a later route. */
+    private static Mono<Boolean> matchedNoLocatorRoute(ServerWebExchange exchange) {
+        return Mono.just(!exchange.getRequest().getURI().equals(exchange.getAttribute(LOCATED_URI)));
+    }
+
     private Mono<Boolean> matchesNoOwnRoute(ServerWebExchange exchange) {
+        exchange.getAttributes().put(LOCATED_URI, exchange.getRequest().getURI());
         return cached.getRoutes()
                 .filter(it -> !it.getId().startsWith(locatorPrefix) && !isCatchAll(it))
                 .concatMap(it -> matches(it, exchange))
