@@ -45,10 +45,10 @@ public record NodeConfig(
         Map<SettingName, String> names) {
 
     public NodeConfig {
-        if (cluster == null || cluster.isBlank() || Limits.utf8Length(cluster.strip()) > Limits.NAME_BYTES) {
+        cluster = cluster == null ? "" : Limits.cleanName("cluster", cluster);
+        if (cluster.isBlank() || Limits.utf8Length(cluster) > Limits.NAME_BYTES) {
             throw new IllegalArgumentException("cluster must be a name of 1 to " + Limits.NAME_BYTES + " bytes");
         }
-        cluster = Limits.cleanName("cluster", cluster);
         Objects.requireNonNull(bind, "bind");
         seeds = List.copyOf(seeds);
         labels = Limits.checkMetadata("labels", labels);

@@ -16,6 +16,18 @@ import org.junit.jupiter.api.Test;
 
 class NodeConfigTest {
     @Test
+    void aClusterNameLosesInvisiblePaddingAndMustBeResolved() {
+        for (String name : List.of("\u00a0shop\u00a0", "\ufeffshop", "shop\u200b \n")) {
+            assertThat(NodeConfig.lan().cluster(name).cluster()).isEqualTo("shop");
+        }
+        for (String name : List.of("$CLUSTER", "@project.name@", "shop # prod", "“shop”", "„shop“", "\ufeff")) {
+            assertThatIllegalArgumentException()
+                    .as(name)
+                    .isThrownBy(() -> NodeConfig.lan().cluster(name));
+        }
+    }
+
+    @Test
     void allPresetsAreValid() {
         for (NodeConfig config : List.of(NodeConfig.local(), NodeConfig.lan())) {
             assertThat(config.nanos(PROBE_TIMEOUT) * config.get(PROBE_ATTEMPTS))

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import java.time.Duration;
 import java.util.HashMap;
@@ -49,6 +50,13 @@ public final class LoadBalancerDefaults implements EnvironmentPostProcessor, Ord
         copy(environment, OWN_ZONE, CALLER_ZONE, defaults);
         copy(environment, CALLER_ZONE, OWN_ZONE, defaults);
         environment.getPropertySources().addLast(new MapPropertySource(SOURCE, defaults));
+        // Instances announce a trimmed zone, with which Spring compares the caller's.
+        String zone = environment.getProperty(CALLER_ZONE, "");
+        if (!zone.equals(Limits.trim(zone))) {
+            environment
+                    .getPropertySources()
+                    .addFirst(new MapPropertySource("gossipTrimmedZone", Map.of(CALLER_ZONE, Limits.trim(zone))));
+        }
     }
 
     /**
@@ -77,10 +85,8 @@ public final class LoadBalancerDefaults implements EnvironmentPostProcessor, Ord
 
     private static void copy(
             ConfigurableEnvironment environment, String from, String to, Map<String, Object> defaults) {
-        String zone = environment.getProperty(from, "");
-        if (StringUtils.hasText(zone) && !StringUtils.hasText(environment.getProperty(to))) {
-            // Instances announce a trimmed zone. A placeholder cannot trim, but it follows later changes.
-            defaults.put(to, zone.equals(zone.strip()) ? "${" + from + "}" : zone.strip());
+        if (StringUtils.hasText(environment.getProperty(from)) && !StringUtils.hasText(environment.getProperty(to))) {
+            defaults.put(to, "${" + from + "}");
         }
     }
 

@@ -36,7 +36,12 @@ class LoadBalancerDefaultsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "a,,a,a", ",a,a,a", "a,b,a,b", ",,,",
+        "a,,a,a",
+        ",a,a,a",
+        "a,b,a,b",
+        ",,,",
+        ",'a ',a,a",
+        "'a ','a ','a ',a",
     })
     void aZoneThatIsNotSetGetsTheValueOfTheOther(String ours, String theirs, String zone, String preferred) {
         set(LoadBalancerDefaults.OWN_ZONE, ours);
