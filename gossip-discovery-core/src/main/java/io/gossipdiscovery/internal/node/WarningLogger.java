@@ -82,6 +82,12 @@ final class WarningLogger implements SwimListener {
         return view.member(view.self().address()).stream().flatMap(member -> member.instances().stream());
     }
 
+    /** Nothing is known yet about a new address. */
+    @Override
+    public void generationChanged(NodeId before, NodeId after) {
+        isUnreached = isUnreached && before.address().equals(after.address());
+    }
+
     @Override
     public void reachabilityChanged(boolean isReachable) {
         if (isUnreached != isReachable) {
