@@ -17,6 +17,7 @@ import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.config.DisseminationMode;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
+import io.gossipdiscovery.internal.config.SettingName;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -72,7 +73,17 @@ public final class GossipConfig {
     @UnstableApi
     public static final class Builder {
 
-        private NodeConfig settings = NodeConfig.lan();
+        private NodeConfig settings = NodeConfig.lan()
+                .names(Map.ofEntries(
+                        Map.entry(SettingName.CLUSTER, "cluster()"),
+                        Map.entry(SettingName.SEEDS, "seeds()"),
+                        Map.entry(SettingName.BIND_ADDRESS, "the address of bind()"),
+                        Map.entry(SettingName.BIND_PORT, "the port of bind()"),
+                        Map.entry(SettingName.ADVERTISE_ADDRESS, "the address of advertise()"),
+                        Map.entry(SettingName.ADVERTISE_PORT, "the port of advertise()"),
+                        Map.entry(SettingName.KEY, "keys()"),
+                        Map.entry(SettingName.KEY_FILE, "keyFile()"),
+                        Map.entry(SettingName.NO_ENCRYPTION, "withoutEncryption()")));
 
         private Builder() {}
 
@@ -113,8 +124,8 @@ public final class GossipConfig {
          * Sets the nodes through which this node joins the cluster. One seed that answers is
          * enough, and the list may include the node itself.
          *
-         * @param seeds each as {@code host}, {@code host:port}, {@code srv:name} or {@code
-         *     file:path}. The node resolves names and reads files periodically
+         * @param seeds each as {@code host}, {@code host:port}, {@code dns:name}, {@code srv:name} or
+         *     {@code file:path}. The node resolves names and reads files periodically
          */
         public Builder seeds(String... seeds) {
             settings = settings.seeds(seeds);

@@ -4,6 +4,7 @@ import static io.gossipdiscovery.internal.config.Setting.DISSEMINATION_MODE;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.config.DisseminationMode;
 import io.gossipdiscovery.internal.config.BindConfig;
@@ -16,6 +17,18 @@ import org.junit.jupiter.api.Test;
 
 class GossipConfigTest {
     private static final String KEY = Base64.getEncoder().encodeToString(new byte[32]);
+
+    @Test
+    void aMessageNamesTheMethodsOfTheBuilder() {
+        NodeConfig config =
+                GossipConfig.builder().advertise("192.0.2.77", 0).build().settings();
+
+        assertThatThrownBy(() -> config.bind().requireUsable(config))
+                .hasMessageStartingWith("the address of advertise()")
+                .isInstanceOfSatisfying(
+                        BindConfig.UnusableAddressException.class,
+                        it -> assertThat(it.fix()).contains("keyFile() or keys()", "withoutEncryption()"));
+    }
 
     @Test
     void eachMethodChangesItsOwnSetting() {

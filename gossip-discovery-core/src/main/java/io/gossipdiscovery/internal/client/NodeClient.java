@@ -93,7 +93,7 @@ public final class NodeClient {
         this.keys = keys;
         this.config = config;
         cluster = config.cluster();
-        seeds = Seeds.parse(config.seeds());
+        seeds = Seeds.of(config, List.of());
         reader = new PacketReader(cluster);
         cipher = new PacketCipher(cluster, keys.get(), random);
     }

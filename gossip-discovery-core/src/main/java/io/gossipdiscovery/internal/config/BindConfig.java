@@ -77,69 +77,64 @@ public record BindConfig(String address, int firstPort, int lastPort, String adv
      *
      * @throws UnusableAddressException if they cannot, or if the key is missing
      */
-    public void requireUsable(SecurityConfig security) {
-        requireUsable(BIND_ADDRESS, Address.of(address, 1), security);
+    public void requireUsable(NodeConfig config) {
+        requireUsable(config.name(BIND_ADDRESS), Address.of(address, 1), config);
         if (!advertisedAddress.isBlank()) {
+            String setting = config.name(ADVERTISE_ADDRESS);
             Address advertised = Address.of(advertisedAddress, 1);
             if (advertised.isWildcard()) {
-                throw new UnusableAddressException(
-                        Reason.BAD_ADDRESS,
-                        ADVERTISE_ADDRESS,
-                        "is " + advertised.host() + ", which is not the address of one machine");
+                throw badAddress(setting, "is " + advertised.host() + ", which is not the address of one machine");
             }
-            requireUsable(ADVERTISE_ADDRESS, advertised, security);
+            requireUsable(setting, advertised, config);
         }
     }
 
-    private static void requireUsable(SettingName setting, Address address, SecurityConfig security) {
+    private static void requireUsable(String setting, Address address, NodeConfig config) {
         if (address.inet().isMulticastAddress()) {
-            throw new UnusableAddressException(
-                    Reason.BAD_ADDRESS, setting, "is " + address.host() + ", a multicast address");
+            throw badAddress(setting, "is " + address.host() + ", a multicast address");
         }
-        if (!address.isLoopback() && security.usesUserKey()) {
-            throw new UnusableAddressException(
-                    Reason.NOT_SECURED,
-                    setting,
-                    "is " + address.host()
-                            + ", which other machines can reach, but there is no key to encrypt packets");
+        if (!address.isLoopback() && config.security().usesUserKey()) {
+            String fix =
+                    ("Set %s or %s to the same key in all applications. To stay on this machine instead, remove %s."
+                                    + " If the network is protected otherwise, use %s, which lets everybody who reaches the port redirect calls. %s")
+                            .formatted(
+                                    config.name(SettingName.KEY_FILE),
+                                    config.name(SettingName.KEY),
+                                    setting,
+                                    config.name(SettingName.NO_ENCRYPTION),
+                                    SecurityConfig.HOW_TO_CREATE_KEY);
+            String problem =
+                    "is " + address.host() + ", which other machines can reach, but there is no key to encrypt packets";
+            throw new UnusableAddressException(Reason.NOT_SECURED, setting, problem, fix);
         }
     }
 
-    /** An address breaks a rule of {@link #requireUsable}. The message begins with the name of its setting. */
+    private static UnusableAddressException badAddress(String setting, String problem) {
+        String fix = "Set it to an IP address of this machine at which other nodes reach this one, or remove it.";
+        return new UnusableAddressException(Reason.BAD_ADDRESS, setting, problem, fix);
+    }
+
+    /** An address breaks a rule of {@link #requireUsable}. Its setting is spelled as the front end spells it. */
     public static final class UnusableAddressException extends InvalidSettingException {
         @Serial
         private static final long serialVersionUID = 1;
 
         private final Reason reason;
-        private final SettingName name;
+        private final String fix;
 
-        private UnusableAddressException(Reason reason, SettingName name, String problem) {
-            super(name.property(), problem);
+        private UnusableAddressException(Reason reason, String setting, String problem, String fix) {
+            super(setting, problem);
             this.reason = reason;
-            this.name = name;
-        }
-
-        public SettingName name() {
-            return name;
+            this.fix = fix;
         }
 
         public Reason reason() {
             return reason;
         }
 
-        /** Returns what the user can do, in the words of the front end that has made the configuration. */
-        public String fix(NodeConfig config) {
-            if (reason == Reason.BAD_ADDRESS) {
-                return "Set it to an IP address of this machine at which other nodes reach this one, or remove it.";
-            }
-            return ("Set %s or %s to the same key in all applications. To stay on this machine instead, remove %s."
-                            + " If the network is protected otherwise, use %s, which lets everybody who reaches the port redirect calls. %s")
-                    .formatted(
-                            config.name(SettingName.KEY_FILE),
-                            config.name(SettingName.KEY),
-                            config.name(name),
-                            config.name(SettingName.NO_ENCRYPTION),
-                            SecurityConfig.HOW_TO_CREATE_KEY);
+        /** Returns what the user can do. */
+        public String fix() {
+            return fix;
         }
     }
 

@@ -60,13 +60,13 @@ final class BindAddress {
                 ? address
                 : literal(config.name(ADVERTISE_ADDRESS), bind.advertisedAddress());
         try {
-            bind.requireUsable(config.security());
+            bind.requireUsable(config);
         } catch (BindConfig.UnusableAddressException e) {
-            throw failure(e.reason(), null, "%s %s. %s", config.name(e.name()), e.problem(), e.fix(config));
+            throw failure(e.reason(), null, "%s %s. %s", e.setting(), e.problem(), e.fix());
         }
         isGuess = isDetected();
         if (isGuess) {
-            advertised = guess(config.seeds());
+            advertised = guess();
         }
     }
 
@@ -75,9 +75,9 @@ final class BindAddress {
         return address.isWildcard() && bind.advertisedAddress().isBlank();
     }
 
-    private Address guess(List<String> seeds) {
+    private Address guess() {
         Optional<Address> towardsSeed =
-                sourcesTowards(Seeds.lookUp(seeds)).stream().findFirst();
+                sourcesTowards(Seeds.lookUp(config)).stream().findFirst();
         isFamilyFixed = towardsSeed.isPresent();
         Address chosen = towardsSeed
                 .or(OwnAddresses::likeliestAddress)

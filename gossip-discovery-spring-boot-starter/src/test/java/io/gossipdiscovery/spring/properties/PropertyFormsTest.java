@@ -144,6 +144,12 @@ class PropertyFormsTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"enabled", "registration.enabled"})
+    void anEmptySwitchIsRefused(String property) {
+        assertRefused(property, "");
+    }
+
     @Test
     void aMisspelledPropertyIsIgnoredOnLoopback() {
         assertThat(outcome("seed", "x")).isEqualTo(outcome(Map.of()));

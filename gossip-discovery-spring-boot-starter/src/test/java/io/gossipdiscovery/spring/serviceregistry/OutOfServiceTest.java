@@ -136,7 +136,9 @@ class OutOfServiceTest {
         Path file = folder.resolve("status");
 
         assertThatThrownBy(() -> applications.start("shop", "gossip.discovery.registration.status-file=" + file));
-        assertThat(output).contains("registration.status-file is", "NoSuchFile", "Write UP into the file");
+        assertThat(output)
+                .contains("registration.status-file is", "NoSuchFile", "Write UP into the file")
+                .doesNotContain("its name..");
     }
 
     private static void promote(ConfigurableApplicationContext context) {

@@ -6,7 +6,6 @@ import static io.gossipdiscovery.internal.config.SettingName.KEY_FILE;
 
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.common.TextFile;
-import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityConfig;
 import io.gossipdiscovery.internal.config.Setting;
@@ -22,11 +21,7 @@ import org.slf4j.Logger;
 public final class KeySource {
     private static final Logger log = BackgroundLog.getLogger(KeySource.class);
 
-    private final long intervalNanos;
-    private final NodeConfig settings;
-    private final SecurityConfig config;
-    private final String cluster;
-    private final BindConfig bind;
+    private final NodeConfig config;
     private final @Nullable TextFile file;
 
     /** How messages refer to the origin of the keys. */
@@ -36,15 +31,11 @@ public final class KeySource {
     private String problem = "";
 
     public KeySource(NodeConfig config) {
-        this.config = config.security();
-        this.cluster = config.cluster();
-        this.bind = config.bind();
-        this.intervalNanos = config.nanos(Setting.KEY_FILE_INTERVAL);
-        settings = config;
-        Optional<String> userKey = this.config.usesUserKey()
+        this.config = config;
+        Optional<String> userKey = config.security().usesUserKey()
                 ? UserKey.in(System.getProperty("user.home")).map(Path::toString)
                 : Optional.empty();
-        String location = userKey.orElse(this.config.keyFile());
+        String location = userKey.orElse(config.security().keyFile());
         place = userKey.orElse(location.isBlank() ? config.name(KEY) : "the file in " + config.name(KEY_FILE));
         file = location.isBlank() ? null : new TextFile(location, place);
     }
@@ -61,7 +52,7 @@ public final class KeySource {
             throw new IllegalArgumentException("A key in "
                     + place
                     + " is a read-only key, with which no node can join. Replace it with the key of the cluster."
-                    + settings.advice(" If this application only calls others, set %s instead", CLIENT_MODE));
+                    + config.advice(" If this application only calls others, set %s instead", CLIENT_MODE));
         }
         return keys;
     }
@@ -93,7 +84,7 @@ public final class KeySource {
         return latest.stream()
                 .map(String::strip)
                 .filter(text -> !text.isEmpty())
-                .filter(text -> EncryptionKey.parse(text, cluster) != EncryptionKey.PLAIN)
+                .filter(text -> EncryptionKey.parse(text, config.cluster()) != EncryptionKey.PLAIN)
                 .map(EncryptionKey::readOnlyText)
                 .distinct()
                 .toList();
@@ -103,11 +94,11 @@ public final class KeySource {
         latest = texts();
         KeyRing keys;
         try {
-            keys = KeyRing.parse(latest, cluster);
+            keys = KeyRing.parse(latest, config.cluster());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("Each key in " + place + " " + e.getMessage(), e);
         }
-        if ((config.hasKey() || file != null) && latest.stream().allMatch(String::isBlank)) {
+        if ((config.security().hasKey() || file != null) && latest.stream().allMatch(String::isBlank)) {
             throw new IllegalArgumentException(
                     "There is no key in " + place + ". Write one into it. " + SecurityConfig.HOW_TO_CREATE_KEY);
         }
@@ -122,7 +113,8 @@ public final class KeySource {
         if (isUnprotected(cipher.keys())) {
             warnAboutPlain();
         }
-        if (!config.keyFile().isBlank()) {
+        if (!config.security().keyFile().isBlank()) {
+            long intervalNanos = config.nanos(Setting.KEY_FILE_INTERVAL);
             executor.scheduleWithFixedDelay(() -> update(cipher), intervalNanos, intervalNanos, TimeUnit.NANOSECONDS);
         }
     }
@@ -157,19 +149,21 @@ public final class KeySource {
      * ring accepts unencrypted packets and other machines can reach the node.
      */
     public boolean isUnprotected(KeyRing keys) {
-        return keys.acceptsPlain() && !bind.isLoopback();
+        return keys.acceptsPlain() && !config.bind().isLoopback();
     }
 
     private void warnAboutPlain() {
         log.warn(
                 "This node accepts packets that are not encrypted. Everybody who reaches its port at {} can redirect calls. {}",
-                bind.address(),
-                config.hasKey()
+                config.bind().address(),
+                config.security().hasKey()
                         ? "As soon as all nodes encrypt, remove 'plain' from " + place
-                        : "Set " + settings.name(KEY) + " on all nodes");
+                        : "Set " + config.name(KEY) + " on all nodes");
     }
 
     private List<String> texts() {
-        return file == null ? config.keys() : file.readPrivate().lines().toList();
+        return file == null
+                ? config.security().keys()
+                : file.readPrivate().lines().toList();
     }
 }

@@ -106,8 +106,8 @@ public final class Seeds implements SeedSource {
     }
 
     /** Looks seeds up as {@link #lookUpEach} does, and returns all their addresses. */
-    public static List<Address> lookUp(List<String> texts) {
-        return addressesOf(ParallelLookup.of(parse(texts, DefaultSeeds.FIRST_PORT), GRACE_NANOS));
+    public static List<Address> lookUp(NodeConfig config) {
+        return addressesOf(lookUpEach(config));
     }
 
     private static List<Address> addressesOf(List<SeedLookup> lookups) {

@@ -78,9 +78,9 @@ public final class ConfigMapping {
                 .labels(labels(properties))
                 .security(SecurityMapping.toConfig(properties.security()));
         try {
-            config.bind().requireUsable(config.security());
+            config.bind().requireUsable(config);
         } catch (BindConfig.UnusableAddressException e) {
-            throw new InvalidGossipPropertyException(PREFIX + "." + e.setting(), e.problem(), e.fix(config));
+            throw new InvalidGossipPropertyException(e.setting(), e.problem(), e.fix());
         }
         config = tuned(config, properties);
         SecurityMapping.requireValidKeys(config, properties.mode());
@@ -94,6 +94,7 @@ public final class ConfigMapping {
                         PREFIX + ".cluster", () -> NodeConfig.local().cluster(properties.cluster()))
                 .names(NAMES)
                 .seeds(seeds(properties))
+                .bind(it -> checked(PREFIX + ".bind.port", () -> it.withAdvertisedPort(ownPort(properties))))
                 .security(SecurityMapping.toConfig(properties.security()));
         SecurityMapping.requireValidKeys(config, properties.mode());
         return config;
@@ -164,9 +165,15 @@ public final class ConfigMapping {
     }
 
     private static String seed(String property, String text, GossipDiscoveryProperties properties) {
+        if (text.startsWith(DNS) && ownPort(properties) == 0) {
+            throw new InvalidGossipPropertyException(
+                    property,
+                    "names no port, and gossip.discovery.bind.port is 0, a random port",
+                    "Write the seed as host:port, or set gossip.discovery.bind.port to the port that"
+                            + " all nodes use.");
+        }
         try {
-            return Seeds.parse(text, text.startsWith(DNS) ? ownPort(property, properties) : DefaultSeeds.FIRST_PORT)
-                    .toString();
+            return Seeds.parse(text, ownPort(properties)).toString();
         } catch (IllegalArgumentException e) {
             throw new InvalidGossipPropertyException(
                     property,
@@ -182,18 +189,10 @@ public final class ConfigMapping {
      * Returns this node's advertised or configured port, for use with a {@code dns:name} seed. Such
      * a seed has no port, so all nodes are assumed to use the same one.
      */
-    private static int ownPort(String property, GossipDiscoveryProperties properties) {
+    private static int ownPort(GossipDiscoveryProperties properties) {
         Integer bound = properties.bind().port();
         int advertised = properties.advertise().port();
-        int port = advertised != 0 ? advertised : bound != null ? bound : DefaultSeeds.FIRST_PORT;
-        if (port == 0) {
-            throw new InvalidGossipPropertyException(
-                    property,
-                    "names no port, and gossip.discovery.bind.port is 0, a random port",
-                    "Write the seed as host:port, or set gossip.discovery.bind.port to the port that"
-                            + " all nodes use.");
-        }
-        return port;
+        return advertised != 0 ? advertised : bound != null ? bound : DefaultSeeds.FIRST_PORT;
     }
 
     private static Map<String, String> labels(GossipDiscoveryProperties properties) {

@@ -46,7 +46,7 @@ record JoinGateInputs(Node node, List<String> readySeeds, boolean hasFallback) i
     /** Looks up one name at a time and waits for each, because a slow answer must not hide a ready node. */
     private List<Address> readyAddresses() {
         return readySeeds.stream()
-                .flatMap(it -> Seeds.lookUp(List.of(it)).stream())
+                .flatMap(it -> Seeds.lookUp(node.config().seeds(it)).stream())
                 .filter(it -> !isSelf(it))
                 .toList();
     }
@@ -62,8 +62,7 @@ record JoinGateInputs(Node node, List<String> readySeeds, boolean hasFallback) i
 
     @Override
     public boolean areSeedsUnknown() {
-        List<String> seeds = node.config().seeds();
-        return !seeds.isEmpty() && Seeds.lookUp(seeds).isEmpty();
+        return !node.config().seeds().isEmpty() && Seeds.lookUp(node.config()).isEmpty();
     }
 
     @Override

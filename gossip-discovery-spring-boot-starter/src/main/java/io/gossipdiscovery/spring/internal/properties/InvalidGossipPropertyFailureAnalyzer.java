@@ -8,6 +8,6 @@ final class InvalidGossipPropertyFailureAnalyzer extends AbstractFailureAnalyzer
 
     @Override
     protected FailureAnalysis analyze(Throwable rootFailure, InvalidGossipPropertyException cause) {
-        return new FailureAnalysis(cause.getMessage() + ".", cause.fix(), cause);
+        return new FailureAnalysis((cause.getMessage() + ".").replaceFirst("\\.\\.$", "."), cause.fix(), cause);
     }
 }

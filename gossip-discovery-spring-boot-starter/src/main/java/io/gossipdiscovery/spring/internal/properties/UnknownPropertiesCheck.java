@@ -71,7 +71,7 @@ public final class UnknownPropertiesCheck
         for (UnboundProperty it : unbound) {
             if (!it.looksLikeSecurity() && reported.add(it.name())) {
                 log.warn(
-                        "{} is ignored, because this version has no such property. It is set in \"{}\".",
+                        "On loopback, {} is ignored, because this version has no such property. It is set in \"{}\". Beyond loopback, it stops the start.",
                         it.name(),
                         it.source());
             }

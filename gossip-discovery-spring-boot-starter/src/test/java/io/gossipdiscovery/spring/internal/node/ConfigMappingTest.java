@@ -17,8 +17,11 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.encryption.KeySource;
+import io.gossipdiscovery.internal.transport.seeds.Seeds;
+import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.spring.Settings;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -34,6 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 class ConfigMappingTest {
     private static final String KEY = EncryptionKey.generate();
@@ -96,6 +101,17 @@ class ConfigMappingTest {
                 .containsExactly("shop-gossip:17");
         refuses("gossip.discovery.seeds[0]", "seeds=dns:shop-gossip", "bind.port=0")
                 .withMessageContaining("names no port");
+    }
+
+    @Test
+    void aReaderGivesADnsLineInAFileTheSamePortAsANode(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("seeds"), "dns:127.0.0.1");
+        GossipDiscoveryProperties properties = new Binder(new MapConfigurationPropertySource(
+                        Map.of("it.seeds", "file:" + file, "it.bind.port", "9000", "it.security.mode", "none")))
+                .bindOrCreate("it", GossipDiscoveryProperties.class);
+
+        assertThat(Seeds.lookUp(ConfigMapping.toReaderConfig(properties)))
+                .containsExactly(Address.of("127.0.0.1", 9000));
     }
 
     @Test

@@ -167,7 +167,8 @@ class UnknownPropertiesCheckTest {
         assertThat(output.getAll().lines().filter(line -> line.contains("no such property")))
                 .singleElement()
                 .asString()
-                .containsSubsequence("WARN", "gossip.discovery.clsuter", "commandLineArgs")
+                .containsSubsequence(
+                        "WARN", "On loopback", "gossip.discovery.clsuter", "commandLineArgs", "stops the start")
                 .doesNotContain("confidential");
     }
 

@@ -12,12 +12,23 @@ import picocli.CommandLine.Command;
             "It is derived from the key of the cluster. No node is asked."
         })
 final class ReadOnlyKeyCommand extends ClusterCommand {
+    /** Refuses before there is a client, which would create a key in the user's home. */
+    @Override
+    public Integer call() throws ClusterClient.NoAnswerException, InterruptedException {
+        require(gossip.hasKey());
+        return super.call();
+    }
+
     @Override
     Answer ask(ClusterClient cluster) {
         List<String> keys = new KeySource(cluster.config()).readOnlyTexts();
-        if (keys.isEmpty() || !cluster.config().security().hasKey()) {
+        require(!keys.isEmpty());
+        return Answer.of(keys);
+    }
+
+    private void require(boolean hasKey) {
+        if (!hasKey) {
             throw gossip.wrongUsage("Set the key of the cluster in " + Gossip.KEY_VARIABLE + " or --key-file.");
         }
-        return Answer.of(keys);
     }
 }

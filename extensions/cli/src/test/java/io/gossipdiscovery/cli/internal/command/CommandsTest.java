@@ -321,8 +321,15 @@ class CommandsTest {
     }
 
     @Test
-    void theReadOnlyKeyNeedsAKey() {
-        Result none = cluster.runWithKey("", "read-only-key");
+    void theReadOnlyKeyNeedsAKey(@TempDir Path home) {
+        String before = System.setProperty("user.home", home.toString());
+        Result none;
+        try {
+            none = cluster.runWithKey("", "read-only-key");
+        } finally {
+            System.setProperty("user.home", before);
+        }
+        assertThat(home).isEmptyDirectory();
         assertThat(none.code()).isEqualTo(2);
         assertThat(none.err()).contains(Gossip.KEY_VARIABLE);
     }
