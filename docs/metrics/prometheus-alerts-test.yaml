@@ -297,3 +297,20 @@ tests:
       - expr: sum by (alertname) (count_over_time(ALERTS{alertstate="firing"}[1h]))
         eval_time: 1h
         exp_samples: []
+
+  - name: an instance that does not answer is named with its caller
+    interval: 1m
+    input_series:
+      - series: gossip_unresponsive_instances{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", address="10.0.0.9:8443", kind="handshake", instance="a"}
+        values: 1x5 0x5
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: GossipInstanceUnresponsive
+        exp_alerts:
+          - exp_labels: {severity: warning, gossip_cluster: shop, gossip_application: cart, gossip_service: stock, address: "10.0.0.9:8443", kind: handshake, instance: a}
+            exp_annotations:
+              summary: "cart at a fails the TLS handshake with stock at 10.0.0.9:8443"
+              description: "The caller passes over that instance if others can take its calls. Look up instance_unreachable in docs/reference/monitoring.md."
+      - eval_time: 8m
+        alertname: GossipInstanceUnresponsive
+        exp_alerts: []

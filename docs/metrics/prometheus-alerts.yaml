@@ -36,6 +36,19 @@ groups:
             {{- else }}has the problem {{ $labels.kind }}{{ end }}
           description: "The page of any member of the cluster {{ $labels.gossip_cluster }} has the details. If you removed a crashed service on purpose, restart its callers."
 
+      - alert: GossipInstanceUnresponsive
+        expr: max by (gossip_cluster, namespace, gossip_application, instance, gossip_service, address, kind) (gossip_unresponsive_instances) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.gossip_application }} at {{ $labels.instance }}
+            {{ if eq $labels.kind "connection" }}cannot connect to
+            {{- else if eq $labels.kind "handshake" }}fails the TLS handshake with
+            {{- else }}gets no answer from{{ end }}
+            {{ $labels.gossip_service }} at {{ $labels.address }}
+          description: "The caller passes over that instance if others can take its calls. Look up instance_unreachable in docs/reference/monitoring.md."
+
       - alert: GossipMembersMissing
         expr: |
           sum by (gossip_cluster, namespace, gossip_application, job, instance) (gossip_members{status=~"alive|suspect"})

@@ -17,9 +17,9 @@ import java.util.Objects;
  *     the catalog until it is known to have ended
  * @param isAnswering whether a recent check of the port suggests that the instance is running. Only
  *     instances that nobody confirms are checked
- * @param isGossipBlocked whether only gossip fails: the instance {@linkplain #isAnswering answers},
- *     while the gossip port of the same host is silent. A crashed process would refuse connections
- *     to that port, and a frozen one would accept them
+ * @param keepsShare whether the instance still gets its full share of the calls, because only gossip may fail: it
+ *     {@linkplain #isAnswering answers}, the gossip port of the same host has been silent for less than 90 seconds, and
+ *     the calls of this application to it, if any, get answers other than 502 to 504
  * @since 0.1.0
  */
 @UnstableApi
@@ -29,7 +29,7 @@ public record CatalogEntry(
         InstanceState state,
         boolean isRegistered,
         boolean isAnswering,
-        boolean isGossipBlocked) {
+        boolean keepsShare) {
 
     /** Checks that no value is null. */
     public CatalogEntry {

@@ -64,8 +64,8 @@ class ArchitectureTest {
             "ClientNode ClientHealthIndicator", // replace it in client mode
             "InitialViewWaiter JoinGateInputs ConfigServerLookup", // wait for its cluster
             "GossipDiscoveryClient ApplicationRouting ChangePublisher HeartbeatThrottle", // read its catalog
-            "CalledService Balancers", // connect it to load balancers
-            "GossipHealthIndicator GossipMeters NodeMonitoredInstances", // monitor it
+            "CalledService Balancers AnswerReporter ClientExceptions CallingNode", // connect it to load balancers
+            "GossipHealthIndicator GossipMeters DiagnosisGauge NodeMonitoredInstances", // monitor it
             "ClusterReporter ClusterDescriber ServiceDescriber RoutingDecisions", // answer the endpoint
             "ClusterDescriptor SelfDescriptor ServiceDescriptor ExplanationDescriptor"); // shape its JSON
 

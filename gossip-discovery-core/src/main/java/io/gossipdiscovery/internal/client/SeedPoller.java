@@ -2,12 +2,16 @@ package io.gossipdiscovery.internal.client;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.callbacks.Watchers;
+import io.gossipdiscovery.internal.catalog.AnswerTracker;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.catalog.ServiceAnswers.Unresponsive;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.common.DaemonThreads;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SettingName;
 import io.gossipdiscovery.internal.report.answers.CatalogUpdate;
+import io.gossipdiscovery.internal.report.problems.CatalogProblems;
+import io.gossipdiscovery.internal.swim.runtime.PingReply;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.KeySource;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
@@ -83,6 +87,11 @@ public final class SeedPoller {
     private final Seeds seeds;
     private final KeySource keySource;
     private final NodeClient client;
+    /** A client has no pings, so a sweep after each poll is enough. */
+    private final AnswerTracker answers = new AnswerTracker(nanos -> {});
+
+    private volatile List<Unresponsive> unresponsive = List.of();
+
     private final ClientCatalog copy = new ClientCatalog();
     private final AtomicReference<@Nullable ScheduledExecutorService> thread = new AtomicReference<>();
     private final Watchers watchers = new Watchers(
@@ -128,6 +137,16 @@ public final class SeedPoller {
         return thread.get() != null;
     }
 
+    /** Returns the object to which load balancers report the start of each call, and each response. */
+    public AnswerTracker answers() {
+        return answers;
+    }
+
+    /** Returns the instances that are up, but have long left this application's calls unanswered. */
+    public List<Unresponsive> unresponsive() {
+        return unresponsive;
+    }
+
     public Status status() {
         return status;
     }
@@ -142,6 +161,7 @@ public final class SeedPoller {
         try {
             DaemonThreads.startWaiting();
             round.run();
+            reviewAnswers();
         } catch (RuntimeException | Error e) { // the executor would hide it, and never poll again
             status = status.failed("The request to the seeds has failed: " + e, List.of(), false);
         }
@@ -149,6 +169,26 @@ public final class SeedPoller {
         if (isRunning() && !seeds.answers().isEmpty()) {
             logChange(status);
         }
+    }
+
+    /** What the seed says about a node takes the place of a ping. */
+    private void reviewAnswers() {
+        long now = System.nanoTime();
+        answers.sweep(
+                status.catalog,
+                members -> Set.of(),
+                it -> it.state().mayHaveStopped() ? PingReply.OVERDUE : PingReply.RECEIVED,
+                now);
+        List<Unresponsive> before = unresponsive;
+        unresponsive = answers.review(status.catalog, now);
+        unresponsive.stream().filter(it -> !before.contains(it)).forEach(it -> log.warn("Problem: {}", describe(it)));
+        before.stream()
+                .filter(it -> !unresponsive.contains(it))
+                .forEach(it -> log.info("Problem ended: {}", describe(it)));
+    }
+
+    public static String describe(Unresponsive instance) {
+        return CatalogProblems.describe("This client", instance, false);
     }
 
     private void logChange(Status now) {

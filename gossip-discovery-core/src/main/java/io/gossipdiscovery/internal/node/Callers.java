@@ -1,7 +1,8 @@
 package io.gossipdiscovery.internal.node;
 
+import io.gossipdiscovery.internal.catalog.AnswerTracker;
 import io.gossipdiscovery.internal.catalog.Caller;
-import io.gossipdiscovery.internal.catalog.UnansweredCalls;
+import io.gossipdiscovery.internal.catalog.ServiceAnswers.Unresponsive;
 import io.gossipdiscovery.internal.node.supervisor.ProtocolRuntime;
 import io.gossipdiscovery.internal.report.problems.MissingServiceTracker;
 import io.gossipdiscovery.model.Instance;
@@ -19,12 +20,14 @@ public final class Callers {
     private final PortChecker checker;
     private final Supplier<ProtocolRuntime> runtime;
     private final MissingServiceTracker missingServices = new MissingServiceTracker();
-    private final UnansweredCalls unansweredCalls = new UnansweredCalls(this::sweepIn);
+    private final AnswerTracker answers = new AnswerTracker(this::sweepIn);
+    private volatile List<Unresponsive> unresponsive = List.of();
 
     Callers(CatalogDriver driver, PortChecker checker, Supplier<ProtocolRuntime> runtime) {
         this.driver = driver;
         this.checker = checker;
         this.runtime = runtime;
+        driver.follow(answers);
     }
 
     /**
@@ -53,8 +56,19 @@ public final class Callers {
     }
 
     /** Returns the object to which load balancers report the start of each call, and each response. */
-    public UnansweredCalls unansweredCalls() {
-        return unansweredCalls;
+    public AnswerTracker answers() {
+        return answers;
+    }
+
+    /** Returns the instances that are up, but have long left this application's calls unanswered. */
+    public List<Unresponsive> unresponsive() {
+        return unresponsive;
+    }
+
+    /** Updates and returns {@link #unresponsive}. */
+    List<Unresponsive> review() {
+        unresponsive = answers.review(driver.catalog(), System.nanoTime());
+        return unresponsive;
     }
 
     /**
@@ -69,8 +83,11 @@ public final class Callers {
 
     private void sweepIn(long nanos) {
         ProtocolRuntime current = runtime.get();
-        Runnable sweep = () -> current.command((swim, now) -> unansweredCalls.sweep(
-                driver.catalog(), members -> swim.probeOnDemand(now, members), System.nanoTime()));
+        Runnable sweep = () -> current.command((swim, now) -> answers.sweep(
+                driver.catalog(),
+                members -> swim.probeOnDemand(now, members),
+                entry -> swim.replyOf(now, entry.node().address()),
+                System.nanoTime()));
         try {
             current.eventLoop().schedule(sweep, nanos, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
+import io.gossipdiscovery.internal.catalog.AnswerTracker;
 import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
@@ -97,6 +98,11 @@ public final class CatalogDriver implements MemberListener {
     /** Returns the callers on this node. Any thread may change the list. */
     public List<Caller> callers() {
         return keeper.callers();
+    }
+
+    /** Makes the catalog take the answers to the application's calls into account. */
+    public void follow(AnswerTracker answers) {
+        keeper.follow(answers);
     }
 
     /** Makes the next {@link #run} look for checks that are due, even if nothing has changed. */

@@ -1,12 +1,8 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.internal.catalog.BrokenLinks;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
-import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.node.supervisor.ProtocolRuntime;
 import io.gossipdiscovery.internal.transport.PortProbe;
-import io.gossipdiscovery.internal.transport.TcpProbe;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -15,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the port checks that the {@link CatalogDriver} asks for, and passes their results back to it. */
 final class PortChecker {
-    /** Leaves time to repeat a lost SYN twice. */
-    private static final Duration LINK_TIMEOUT = Duration.ofSeconds(4);
 
     private final CatalogDriver driver;
     private final Network network;
@@ -40,21 +34,6 @@ final class PortChecker {
     void wakeUpIn(long nanos) {
         nextWakeUp.cancel(false);
         nextWakeUp = runtime.get().eventLoop().schedule(this::startChecksSoon, nanos, TimeUnit.NANOSECONDS);
-    }
-
-    /** Checks the ports of the instances whose calls go unanswered. Event loop only. */
-    void check(BrokenLinks links) {
-        PortProbe.Threads probeThreads = new PortProbe.Threads(runtime.get().eventLoop(), threads.blockingChecks());
-        for (Target it : links.toCheck(driver.catalog(), System.nanoTime())) {
-            new PortProbe(it.host(), it.port(), probeThreads, (result, failure) -> {
-                        if (result == TcpProbe.Result.REFUSED || result == TcpProbe.Result.NO_REPLY) {
-                            links.connectionFailed(it);
-                        } else {
-                            links.reached(it);
-                        }
-                    })
-                    .checkPort(LINK_TIMEOUT);
-        }
     }
 
     /** Starts a check, and later passes its result to the driver. Event loop only. */

@@ -21,6 +21,7 @@ import io.gossipdiscovery.internal.swim.runtime.Listeners;
 import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
+import io.gossipdiscovery.internal.swim.runtime.PingReply;
 import io.gossipdiscovery.internal.swim.runtime.RecordHints;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
@@ -264,6 +265,12 @@ public final class Swim {
     public Set<Address> probeOnDemand(long nowNanos, Set<Address> silent) {
         setTime(nowNanos);
         return failureDetector.probeOnDemand(silent);
+    }
+
+    /** Returns whether a member has replied to its latest probe. */
+    public PingReply replyOf(long nowNanos, Address member) {
+        setTime(nowNanos);
+        return failureDetector.replyOf(member);
     }
 
     /** Tells a live member that this node could not connect to one of its instances. */

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -78,16 +77,6 @@ class RouterTest {
 
         assertThat(router.select(catalog, "CART")).isSameAs(before);
         assertThat(asked).hasValue(3);
-    }
-
-    @Test
-    void theSelectionShowsWhichInstancesALoadBalancerHasEjected() {
-        add("up", "up");
-
-        Selection explained = Router.explain(select(), Set.of(Target.of(cart(0))), Set.of(Target.of(cart(1))));
-
-        assertThat(explained.instances()).containsExactly(cart(1));
-        assertThat(explained.leftOut().values()).containsExactly(InstanceState.EJECTED);
     }
 
     @Test

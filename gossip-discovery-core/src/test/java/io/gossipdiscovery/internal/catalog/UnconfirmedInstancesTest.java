@@ -131,16 +131,31 @@ class UnconfirmedInstancesTest {
     }
 
     @Test
-    void anAnswerStartsThe90SecondsAgain() {
+    void aPortThatAnswersAfterALongSilenceDoesNotStartThe90SecondsAgain() {
+        addPeer();
+        lose(2);
+
+        setPorts(Result.NO_REPLY, 2);
+        pass(LEASE.minus(A_WHILE));
+        setPorts(Result.ACCEPTED, 2);
+        pass(A_MOMENT);
+        assertThat(called()).containsExactly("2");
+
+        pass(A_WHILE);
+        assertThat(keeper.catalog().services()).isEmpty();
+    }
+
+    @Test
+    void anAnswerAfterOneSilentCheckStartsThe90SecondsAgain() {
         addPeer();
         lose(2);
 
         for (int round = 0; round < 3; round++) {
             setPorts(Result.NO_REPLY, 2);
-            pass(LEASE.minus(A_WHILE));
-            assertThat(called()).containsExactly("2");
+            pass(Duration.ofSeconds(1));
             setPorts(Result.ACCEPTED, 2);
-            pass(A_MOMENT);
+            pass(LEASE);
+            assertThat(called()).containsExactly("2");
         }
     }
 

@@ -1,14 +1,18 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
+import io.gossipdiscovery.spring.internal.loadbalancer.AnswerReporter;
 import io.gossipdiscovery.spring.internal.loadbalancer.Balancers;
 import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
 import io.gossipdiscovery.spring.internal.loadbalancer.LoadBalancerDefaults;
 import io.gossipdiscovery.spring.internal.loadbalancer.OnServiceNameCondition;
+import io.gossipdiscovery.spring.internal.loadbalancer.RoundRobinPostProcessor;
 import io.gossipdiscovery.spring.internal.loadbalancer.SupplierCache;
+import io.gossipdiscovery.spring.internal.node.CallingNode;
 import io.gossipdiscovery.spring.internal.node.ClientNode;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +25,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -40,6 +45,21 @@ public final class GossipCalledServiceConfiguration {
     LoadBalancerCacheManager gossipSupplierCache(GossipNode node, ApplicationContext context) {
         Environment application = Objects.requireNonNull(context.getParent()).getEnvironment();
         return new SupplierCache(node::catalog, LoadBalancerDefaults.replacedCacheTime(application), System::nanoTime);
+    }
+
+    @Bean("gossip.answerReporter")
+    @Conditional(OnServiceNameCondition.class)
+    AnswerReporter gossipAnswerReporter(
+            Environment environment, CallingNode node, GossipDiscoveryProperties properties) {
+        return new AnswerReporter(
+                serviceOf(environment), node, properties.loadBalancer().avoidUnresponsive());
+    }
+
+    @Bean("gossip.roundRobinPostProcessor")
+    @ConditionalOnMissingBean(Balancers.class)
+    @Conditional(OnServiceNameCondition.class)
+    static RoundRobinPostProcessor gossipRoundRobinPostProcessor(ConfigurableApplicationContext context) {
+        return new RoundRobinPostProcessor(context, serviceOf(context.getEnvironment()));
     }
 
     /** The load balancer of the module for calls informs the node itself. */

@@ -253,11 +253,12 @@ public record GossipDiscoveryProperties(
             @DefaultValue("3s") Duration grace) {}
 
     /**
-     * The load balancer of the optional module gossip-discovery-calls.
+     * Load balancing, with Spring's round robin or the load balancer of the optional module gossip-discovery-calls.
      *
+     * @param avoidUnresponsive Whether a caller passes over an instance that leaves its calls unanswered, while other
+     *     instances answer. A balancer that the application defines never does.
      * @param enabled Whether the load balancer of gossip-discovery-calls replaces Spring's round robin. It needs that
-     *     dependency, and adds outlier detection, ejection, the fallback, and the counts of calls. The other
-     *     load-balancer properties need it.
+     *     dependency, and adds outlier detection, ejection, the fallback, and the counts of calls. The properties 'ejection-time', 'choice' and 'fallback' need it.
      * @param ejectionTime Longest time for which the load balancer ignores an instance to which it
      *     cannot connect. The instance returns earlier as soon as a check connects. 0 turns this
      *     off.
@@ -270,6 +271,7 @@ public record GossipDiscoveryProperties(
      */
     @UnstableApi
     public record LoadBalancer(
+            @DefaultValue("true") boolean avoidUnresponsive,
             @DefaultValue("false") boolean enabled,
             @DefaultValue("5m") Duration ejectionTime,
             @DefaultValue("adaptive") Choice choice,

@@ -39,7 +39,8 @@ class IncidentsIT extends GuideWalkthrough {
         on("10.0.0.10").cutOff("10.0.0.11");
         long startNanos = System.nanoTime();
 
-        String sentence = "shop at 10.0.0.11 cannot reach stock at 10.0.0.10:8080, although others can.";
+        String sentence =
+                "shop at 10.0.0.11 gets no answer from stock at 10.0.0.10:8080, although others reach its node.";
         awaitDiagnosis("[\"" + sentence + "\"]");
         System.out.printf("A cut link was named after %d ms%n", (System.nanoTime() - startNanos) / 1_000_000);
         shop.awaitOutput(sentence);
@@ -65,7 +66,7 @@ class IncidentsIT extends GuideWalkthrough {
         awaitDiagnosis("[\"UDP is blocked between 10.0.0.10 and other hosts.\"]");
         on("10.0.0.10").heal();
         awaitDiagnosis("[]");
-        assertThat(shop.output()).doesNotContain("cannot reach stock");
+        assertThat(shop.output()).doesNotContain("stock at 10.0.0.10:8080, although");
     }
 
     @Test

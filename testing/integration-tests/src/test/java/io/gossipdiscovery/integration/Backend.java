@@ -93,6 +93,12 @@ final class Backend implements AutoCloseable {
         hanging.clear();
     }
 
+    /** Answers all later requests, but not those whose clients have given up. */
+    void forgetHangingCalls() {
+        hangs = false;
+        hanging.clear();
+    }
+
     @Override
     public void close() throws IOException {
         refusing.close();

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.sim;
 
-import io.gossipdiscovery.internal.catalog.UnansweredCalls;
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.catalog.AnswerTracker;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -180,12 +181,15 @@ public final class SimCluster {
     }
 
     /** Lets a node probe the members that leave its calls unanswered. The calls use the time of {@link #now}. */
-    public void sweep(int node, UnansweredCalls calls) {
+    public void sweep(int node, Catalog catalog, AnswerTracker calls) {
         command(
                 node,
                 "probe on demand",
-                (it, now) ->
-                        calls.sweep(node(node).catalog(), silent -> it.probeOnDemand(now, silent), now().toNanos()));
+                (it, now) -> calls.sweep(
+                        catalog,
+                        silent -> it.probeOnDemand(now, silent),
+                        entry -> it.replyOf(now, entry.node().address()),
+                        now().toNanos()));
     }
 
     /** Lets a node check another one now. */

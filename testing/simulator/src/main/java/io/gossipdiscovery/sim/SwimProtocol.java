@@ -11,6 +11,7 @@ import io.gossipdiscovery.internal.swim.message.MetadataRecord;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
+import io.gossipdiscovery.internal.swim.runtime.PingReply;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.internal.swim.runtime.TransportFault;
@@ -130,6 +131,10 @@ public class SwimProtocol {
 
     public Set<Address> probeOnDemand(long nowNanos, Set<Address> silent) {
         return swim.probeOnDemand(nowNanos, silent);
+    }
+
+    public PingReply replyOf(long nowNanos, Address member) {
+        return swim.replyOf(nowNanos, member);
     }
 
     public void checkNow(long nowNanos, Address member) {

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.faults;
 
+import io.gossipdiscovery.internal.catalog.AnswerTracker;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.catalog.Target;
-import io.gossipdiscovery.internal.catalog.UnansweredCalls;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 
 /**
@@ -66,7 +67,8 @@ final class CalledCluster {
 
     /** Lets each caller call a service from now on. */
     void call(String service, double perSecond, Duration latency) {
-        callers.forEach(it -> it.callSoon(service, perSecond, latency, random.split(), random.nextInt(1000)));
+        callers.forEach(it ->
+                it.callSoon(service, perSecond, latency, random.split(), new AtomicInteger(random.nextInt(1000))));
     }
 
     /** Returns for each caller how long it has taken to stop listing the instance of a node. */
@@ -99,7 +101,7 @@ final class CalledCluster {
     final class Caller {
         final int node;
         private final Router router = Router.create().forListing();
-        private final UnansweredCalls unanswered = new UnansweredCalls(this::sweepIn);
+        private final AnswerTracker answers = new AnswerTracker(this::sweepIn);
 
         private Caller(int node) {
             this.node = node;
@@ -113,42 +115,57 @@ final class CalledCluster {
             return list(STOCK).stream().anyMatch(it -> nodeOf(it) == member);
         }
 
-        private void callSoon(String service, double perSecond, Duration latency, SplittableRandom own, int position) {
+        private void callSoon(
+                String service, double perSecond, Duration latency, SplittableRandom own, AtomicInteger turn) {
             cluster.in(Duration.ofNanos((long) (own.nextExponential() / perSecond * 1e9)), () -> {
                 List<Instance> listed = list(service);
                 if (listed.isEmpty()) {
                     failedCalls++;
                 } else if (cluster.node(node).isRunning()) {
-                    call(listed.get(position % listed.size()), latency);
+                    call(
+                            answers.of(service)
+                                    .choose(
+                                            listed,
+                                            turn,
+                                            Target::of,
+                                            cluster.node(node).catalog(),
+                                            cluster.now().toNanos()),
+                            latency);
                 }
-                callSoon(service, perSecond, latency, own, position + 1);
+                callSoon(service, perSecond, latency, own, turn);
             });
         }
 
         private void call(Instance instance, Duration latency) {
             if (reportsCalls) {
-                unanswered.started(
-                        instance.service(), Target.of(instance), cluster.now().toNanos());
+                answers.of(instance.service())
+                        .started(Target.of(instance), cluster.now().toNanos());
             }
-            Duration deadline = cluster.now().plus(latency).plus(READ_TIMEOUT);
-            cluster.in(latency, () -> awaitResponse(instance, deadline));
+            Duration start = cluster.now();
+            Duration deadline = start.plus(latency).plus(READ_TIMEOUT);
+            cluster.in(latency, () -> awaitResponse(instance, start, deadline));
         }
 
         /** A paused instance answers when it resumes. */
-        private void awaitResponse(Instance instance, Duration deadline) {
+        private void awaitResponse(Instance instance, Duration start, Duration deadline) {
             if (cluster.node(nodeOf(instance)).isRunning() && cluster.network().isOpen(node, nodeOf(instance))) {
-                unanswered.answered(Target.of(instance));
+                answers.of(instance.service())
+                        .answered(
+                                Target.of(instance),
+                                200,
+                                start.toNanos(),
+                                cluster.now().toNanos());
             } else if (cluster.now().compareTo(deadline) >= 0) {
                 failedCalls++;
             } else {
-                cluster.in(STEP, () -> awaitResponse(instance, deadline));
+                cluster.in(STEP, () -> awaitResponse(instance, start, deadline));
             }
         }
 
         private void sweepIn(long nanos) {
             cluster.in(Duration.ofNanos(nanos), () -> {
                 if (cluster.node(node).isRunning()) {
-                    cluster.sweep(node, unanswered);
+                    cluster.sweep(node, cluster.node(node).catalog(), answers);
                 } else {
                     sweepIn(STEP.toNanos());
                 }

@@ -150,7 +150,7 @@ class ProbeOnDemandTest {
         List<Traffic> sent = new ArrayList<>();
         for (boolean reportsCalls : List.of(true, false)) {
             CalledCluster system = CalledCluster.of(seed, 5, reportsCalls);
-            system.call(STOCK, 100, system.between(1, 190));
+            system.call(STOCK, 100, system.between(1, 39));
             system.cluster.runFor(Duration.ofMinutes(1));
             sent.add(system.cluster.network().sentBy(system.callers.get(0).node));
         }

@@ -40,7 +40,13 @@ record BusyService(
         PACKET_LOSS,
         SHORT_PARTITIONS,
         CRASH_LOOP,
-        BLOCKED_GOSSIP
+        BLOCKED_GOSSIP,
+        DEADLOCK,
+        EXPIRED_CERTIFICATE,
+        WRONG_PORT,
+        /** Calls do not reach the instance, whereas gossip does, through other members. */
+        CUT_LINK,
+        NONE
     }
 
     record Outage(double from, double until) {}
@@ -69,7 +75,8 @@ record BusyService(
         return switch (fault) {
             case SINGLE_PAUSE -> once(dice.logUniform(0.3, 4));
             case RECURRING_PAUSES -> recurring(dice.logUniform(0.3, 4), dice.logUniform(3, 30));
-            case PACKET_LOSS, BLOCKED_GOSSIP -> once(dice.uniform(10, 60));
+            case PACKET_LOSS, BLOCKED_GOSSIP, DEADLOCK, EXPIRED_CERTIFICATE, WRONG_PORT, CUT_LINK, NONE ->
+                once(dice.uniform(10, 60));
             case SHORT_PARTITIONS -> recurring(dice.logUniform(0.3, 8), dice.logUniform(8, 120));
             case CRASH_LOOP -> recurring(dice.logUniform(1, 15), dice.logUniform(5, 40));
         };
@@ -85,6 +92,11 @@ record BusyService(
             all.add(new Outage(from, from + length));
         }
         return all;
+    }
+
+    BusyService withUtilization(double other) {
+        return new BusyService(
+                seed, instances, workers, work, other, timeout, callers, bystanders, fault, affected, loss, outages);
     }
 
     /** Returns the calls per second of all callers together. */

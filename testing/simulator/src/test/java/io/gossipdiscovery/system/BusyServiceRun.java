@@ -8,8 +8,8 @@ import io.gossipdiscovery.calls.internal.balancer.Call;
 import io.gossipdiscovery.calls.internal.balancer.Outcome;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.catalog.ServiceAnswers.Failure;
 import io.gossipdiscovery.internal.catalog.Target;
-import io.gossipdiscovery.internal.catalog.UnansweredCalls;
 import io.gossipdiscovery.internal.report.calls.ConnectionFailure;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.sim.network.LinkQuality;
@@ -126,11 +126,16 @@ final class BusyServiceRun {
         Server(NodeProcess process, List<Outage> outages) {
             this.process = process;
             this.outages = outages;
-            world.firewall.add((from, to) -> to.equals(process.host) && has(Fault.SHORT_PARTITIONS), Result.NO_REPLY);
+            world.firewall.add((from, to) -> to.equals(process.host) && isCutOff(), Result.NO_REPLY);
+            world.firewall.add((from, to) -> to.equals(process.host) && has(Fault.WRONG_PORT), Result.REFUSED);
         }
 
         boolean has(Fault fault) {
             return isFaulty && service.fault() == fault;
+        }
+
+        boolean isCutOff() {
+            return has(Fault.SHORT_PARTITIONS) || has(Fault.CUT_LINK);
         }
 
         Program program() {
@@ -143,6 +148,7 @@ final class BusyServiceRun {
                 case SINGLE_PAUSE, RECURRING_PAUSES -> pauseOrResume();
                 case CRASH_LOOP -> killOrRestart();
                 case PACKET_LOSS -> setLoss(isFaulty ? service.loss() : 0);
+                case DEADLOCK, EXPIRED_CERTIFICATE, WRONG_PORT, CUT_LINK, NONE -> {} // gossip notices nothing
                 case SHORT_PARTITIONS, BLOCKED_GOSSIP -> {
                     world.cluster.network().heal();
                     servers.values().stream()
@@ -195,7 +201,7 @@ final class BusyServiceRun {
 
         /** Runs a task when a packet has passed the link of this machine. */
         void transmit(Dice dice, double retransmission, Runnable task) {
-            if (has(Fault.SHORT_PARTITIONS) || has(Fault.PACKET_LOSS) && dice.chance(service.loss())) {
+            if (isCutOff() || has(Fault.PACKET_LOSS) && dice.chance(service.loss())) {
                 at(now() + retransmission, () -> transmit(dice, 2 * retransmission, task));
             } else {
                 task.run();
@@ -208,7 +214,7 @@ final class BusyServiceRun {
         private final NodeProcess process;
         private final Dice dice;
         private final Router router = Router.create().forListing();
-        private final UnansweredCalls unanswered = new UnansweredCalls(this::sweepIn);
+
         private final Balancer<Target> balancer;
         private final RoundRobinCaller roundRobin;
         private @Nullable Selection balanced;
@@ -243,7 +249,7 @@ final class BusyServiceRun {
             if (target == null) {
                 failed++;
             } else {
-                unanswered.started(Platform.ORDERS, target, process.nanoTime());
+                roundRobin.answers.started(target, process.nanoTime());
                 new Request(target, own).send();
             }
         }
@@ -263,15 +269,12 @@ final class BusyServiceRun {
             return balancer.pick(List.of(), process.nanoTime()).orElse(null);
         }
 
-        private void sweepIn(long nanos) {
-            world.in(Duration.ofNanos(nanos), () -> world.cluster.sweep(process.index, unanswered));
-        }
-
         private final class Request {
             private final Target target;
             private final Server server;
             private final Dice own;
             private final @Nullable Call<Target> call;
+            private final long startNanos = process.nanoTime();
             private boolean hasEnded;
 
             Request(Target target, Dice own) {
@@ -284,7 +287,11 @@ final class BusyServiceRun {
             void send() {
                 double work = own.logNormal(service.work(), 0.5);
                 at(now() + service.timeout(), () -> end(Outcome.TIMEOUT));
-                server.transmit(own, RETRANSMISSION, () -> serve(work));
+                if (server.has(Fault.WRONG_PORT) || server.has(Fault.EXPIRED_CERTIFICATE)) {
+                    fail(server.has(Fault.WRONG_PORT) ? ConnectionFailure.REFUSED : ConnectionFailure.TLS);
+                } else if (!server.has(Fault.DEADLOCK)) {
+                    server.transmit(own, RETRANSMISSION, () -> serve(work));
+                }
             }
 
             private void serve(double work) {
@@ -296,12 +303,20 @@ final class BusyServiceRun {
                                     own,
                                     RETRANSMISSION,
                                     () -> end(program.isRunning() ? Outcome.SUCCESS : Outcome.ERROR)));
-                    return;
+                } else {
+                    fail(ConnectionFailure.REFUSED);
                 }
+            }
+
+            private void fail(ConnectionFailure failure) {
                 hasEnded = true;
                 failed++;
+                roundRobin.answers.failed(
+                        target,
+                        failure == ConnectionFailure.TLS ? Failure.HANDSHAKE : Failure.CONNECTION,
+                        process.nanoTime());
                 if (call != null) {
-                    call.end(ConnectionFailure.REFUSED, process.nanoTime());
+                    call.end(failure, process.nanoTime());
                     process.startChecks();
                 }
             }
@@ -312,9 +327,12 @@ final class BusyServiceRun {
                 }
                 hasEnded = true;
                 if (outcome == Outcome.SUCCESS) {
-                    unanswered.answered(target);
+                    roundRobin.answers.answered(target, 200, startNanos, process.nanoTime());
                 } else {
                     failed++;
+                }
+                if (outcome == Outcome.TIMEOUT) {
+                    roundRobin.answers.failed(target, Failure.TIMEOUT, process.nanoTime());
                 }
                 if (call != null) {
                     call.end(outcome, process.nanoTime());

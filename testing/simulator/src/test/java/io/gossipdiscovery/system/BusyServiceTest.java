@@ -2,6 +2,7 @@ package io.gossipdiscovery.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.calls.Dice;
 import io.gossipdiscovery.sim.runtime.SeedCount;
 import io.gossipdiscovery.system.BusyService.Fault;
 import io.gossipdiscovery.system.BusyServiceRun.Losses;
@@ -28,12 +29,47 @@ class BusyServiceTest {
 
     @Test
     void weLoseFewerCallsThanTheControlAndRarelyOneThatItKeeps() {
-        List<Comparison> all = compare(2000, EnumSet.complementOf(EnumSet.of(Fault.BLOCKED_GOSSIP)));
+        List<Comparison> all = compare(2000, EnumSet.range(Fault.SINGLE_PAUSE, Fault.CRASH_LOOP));
 
         check(all);
         assertThat(failed(all, Comparison::starter)).isLessThan(failed(all, Comparison::control));
         assertThat(failed(all, Comparison::balancer))
                 .isLessThanOrEqualTo((long) (1.1 * failed(all, Comparison::starter)));
+    }
+
+    @Test
+    void passingOverAnInstanceThatDoesNotAnswerSavesCallsAndDoesNotOverloadTheOthers() {
+        List<Comparison> all = compare(800, EnumSet.range(Fault.DEADLOCK, Fault.CUT_LINK));
+
+        check(all);
+        assertThat(clearlyWorse(all)).hasSizeLessThanOrEqualTo(all.size() / 50);
+        assertThat(failed(all, Comparison::starter)).isLessThan(failed(all, Comparison::control));
+    }
+
+    @Test
+    void anOverloadedServiceLosesAboutAsManyCallsAsWithTheControl() {
+        long first = Long.getLong("sim.first-seed", 1);
+        List<Comparison> all = LongStream.range(first, first + SeedCount.of(400))
+                .mapToObj(seed -> BusyService.generate(
+                                seed, List.of(Fault.NONE, Fault.NONE, Fault.DEADLOCK, Fault.WRONG_PORT))
+                        .withUtilization(new Dice(-seed).uniform(0.85, 1.3)))
+                .map(Comparison::of)
+                .toList();
+
+        check(all);
+        // Without spare capacity, a queue that has grown during a fault never drains, so single cases are worse.
+        clearlyWorse(all);
+        assertThat(failed(all, Comparison::starter))
+                .isLessThanOrEqualTo((long) (1.1 * failed(all, Comparison::control)));
+    }
+
+    private static List<Comparison> clearlyWorse(List<Comparison> all) {
+        List<Comparison> worse = all.stream()
+                .filter(it -> it.starter.failed() - it.control.failed() > 0.05 * it.control.calls())
+                .toList();
+        System.out.printf("We lose over 5 points more than the control in %d of %d cases%n", worse.size(), all.size());
+        worse.forEach(System.out::println);
+        return worse;
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.calls.internal.NamedBalancer;
 import io.gossipdiscovery.diagnostics.JoinStatus;
+import io.gossipdiscovery.internal.catalog.AnswerTracker;
 import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
@@ -41,6 +42,8 @@ final class NodeProcess implements CatalogDriver.Host {
     /** How many of the catalog's checks each host has accepted from this process. */
     final Map<String, Integer> acceptedChecks = new HashMap<>();
 
+    final AnswerTracker answers = new AnswerTracker(this::sweepIn);
+
     private final SimNode node;
     private final CatalogDriver driver = new CatalogDriver(this);
     private final List<Runnable> missed = new ArrayList<>();
@@ -59,6 +62,7 @@ final class NodeProcess implements CatalogDriver.Host {
         host = node.address().host();
         world.cluster.start(
                 index, world.hasStartTimes ? NodeId.of(node.address(), now(), 0).generation() : 0, instances);
+        driver.follow(answers);
         node.listen(driver);
         node.listen(new RunAfterChanges());
         driver.run(nanoTime());
@@ -139,6 +143,10 @@ final class NodeProcess implements CatalogDriver.Host {
     private void run() {
         isRunScheduled = false;
         driver.run(nanoTime());
+    }
+
+    private void sweepIn(long nanos) {
+        schedule((nanos + 999_999) / 1_000_000, () -> world.cluster.sweep(index, catalog(), answers));
     }
 
     List<Caller> callers() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.applications.Applications;
+import io.gossipdiscovery.internal.catalog.ServiceAnswers.Failure;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
 import io.gossipdiscovery.spring.internal.node.ClientNode;
@@ -112,7 +113,12 @@ class MetricsDocsTest {
             // The series of an entry of the diagnosis exists only while the entry does.
             boolean isEntry = metric.equals("gossip_diagnosis")
                     && Stream.of(ProblemKind.values()).anyMatch(it -> it.name().equalsIgnoreCase(value));
-            String expected = OWN_LABELS.contains(name) || isEntry ? name + "=" : name + "=\"" + value + "\"";
+            boolean isUnresponsive = metric.equals("gossip_unresponsive_instances")
+                    && (name.equals("address")
+                            || Stream.of(Failure.values())
+                                    .anyMatch(it -> it.name().equalsIgnoreCase(value)));
+            String expected =
+                    OWN_LABELS.contains(name) || isEntry || isUnresponsive ? name + "=" : name + "=\"" + value + "\"";
             assertThat(scraped).anyMatch(line -> line.startsWith(metric + "{") && line.contains(expected));
         }
     }
@@ -146,6 +152,7 @@ class MetricsDocsTest {
         return scraped.stream()
                 .filter(line -> line.startsWith(start))
                 .map(line -> line.substring(start.length()))
+                .distinct()
                 .sorted();
     }
 

@@ -154,12 +154,7 @@ final class GossipPolicy extends LoadBalancer {
         } else if (best != null && ready.stream().anyMatch(it -> it.priority() == best.priority())) {
             helper.updateBalancingState(
                     ConnectivityState.READY,
-                    new GossipSubchannelPicker(
-                            unaryCalls,
-                            streams,
-                            service(),
-                            watchedBy == null ? null : watchedBy.callers().unansweredCalls(),
-                            nanoClock));
+                    new GossipSubchannelPicker(unaryCalls, streams, service(), watchedBy, nanoClock));
         } else {
             helper.updateBalancingState(ConnectivityState.CONNECTING, new FixedResultPicker(PickResult.withNoResult()));
         }

@@ -15,6 +15,7 @@ import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.PingReply;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.TcpOutcome;
 import io.gossipdiscovery.model.Address;
@@ -306,6 +307,15 @@ public final class FailureDetector {
                 .skip(PROBES_ON_DEMAND)
                 .map(TrackedMember::address)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** Returns whether a member has replied to its latest probe. An unknown member causes no concern. */
+    public PingReply replyOf(Address address) {
+        TrackedMember member = members.get(address);
+        if (member == null) {
+            return PingReply.RECEIVED;
+        }
+        return member.status() == MemberStatus.ALIVE ? prober.replyOf(member) : PingReply.OVERDUE;
     }
 
     /** Records a pause of this process, which lengthens probe timeouts for a while. */

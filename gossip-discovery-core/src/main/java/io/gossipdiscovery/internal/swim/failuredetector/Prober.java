@@ -15,6 +15,7 @@ import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.runtime.PingReply;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult.TcpAnswer;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
@@ -61,6 +62,15 @@ final class Prober {
      * deciding whether refused connections indicate a crash or a firewall.
      */
     private static final int RECENT_INTERVALS = 2;
+
+    /**
+     * A probe on demand begins with a further ping, and waits this long before its first attempt. A caller thus learns of a pause
+     * early, whereas the member has as long to reply as if the probe had begun 200 ms after the call.
+     */
+    private static final long EARLY_PING_NANOS = 160_000_000;
+
+    /** The least time after which the reply to a ping is overdue. Only a caller's load balancer acts on that. */
+    private static final long OVERDUE_NANOS = 40_000_000;
 
     private final SwimContext context;
     private final NodeConfig config;
@@ -110,8 +120,23 @@ final class Prober {
             probe.isOnDemand = isOnDemand;
             bySequence.put(probe.sequence, probe);
             byTarget.put(probe.target, probe);
-            nextAttempt(probe);
+            if (isOnDemand) {
+                context.timers().set(probe.timer, EARLY_PING_NANOS, () -> nextAttempt(probe));
+                pingByUdp(probe);
+            } else {
+                nextAttempt(probe);
+            }
         }
+    }
+
+    PingReply replyOf(TrackedMember member) {
+        Probe probe = byTarget.get(member.id());
+        if (probe == null) {
+            return PingReply.RECEIVED;
+        }
+        return context.now() - probe.startNanos >= sender.roundTrips().timeoutNanos(member, OVERDUE_NANOS)
+                ? PingReply.OVERDUE
+                : PingReply.PENDING;
     }
 
     boolean isProbing(TrackedMember member) {

@@ -31,7 +31,12 @@ public class ClientHealthIndicator implements HealthIndicator {
         SeedPoller.Status status = client.status();
         Health.Builder health = Health.status(status.problem() == null ? Status.UP : isolated);
         join.reasonToWait().ifPresent(it -> health.withDetail("notReady", it));
-        return health.withDetail("problems", Stream.ofNullable(status.problem()).toList())
+        return health.withDetail(
+                        "problems",
+                        Stream.concat(
+                                        Stream.ofNullable(status.problem()),
+                                        client.unresponsive().stream().map(SeedPoller::describe))
+                                .toList())
                 .withDetail("mode", "client")
                 .withDetail("cluster", client.cluster())
                 .withDetail("seed", Objects.toString(status.seed(), "none"))

@@ -1,6 +1,8 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.spring.internal.node.CallingNode;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -12,9 +14,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Exports the alarms of the diagnosis by kind and service. They are computed only for a scrape, so the series of a new
+ * Exports alarms, such as those of the diagnosis by kind and service. They are computed only for a scrape, so the series of a new
  * alarm may first appear in the following scrape. Thread-safe.
  */
 final class DiagnosisGauge {
@@ -22,11 +25,8 @@ final class DiagnosisGauge {
     static final int MAX_ALARMS = 49;
 
     private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(5);
-    private static final String NAME = "gossip.diagnosis";
-    private static final String DESCRIPTION =
-            "Entries of the cluster's diagnosis that need attention, by kind and service";
 
-    private final Supplier<List<Problem>> alarms;
+    private final Supplier<Stream<Tags>> alarms;
     private final LongSupplier clock;
     private final MultiGauge series;
     private Map<Tags, Integer> counts = Map.of();
@@ -34,15 +34,48 @@ final class DiagnosisGauge {
 
     /** Registers the gauge. The registry keeps this object. */
     DiagnosisGauge(Supplier<List<Problem>> alarms, LongSupplier clock, Tags common, MeterRegistry registry) {
+        this(
+                "gossip.diagnosis",
+                "Entries of the cluster's diagnosis that need attention, by kind and service",
+                () -> alarms.get().stream().map(it -> tags(it.kind().name(), it.service())),
+                tags("none", ""),
+                clock,
+                common,
+                registry);
+    }
+
+    /** Registers the gauge of the instances that do not answer this application. */
+    static void bindUnresponsive(CallingNode node, Tags common, MeterRegistry registry) {
+        Supplier<Stream<Tags>> instances = () -> node.unresponsive().stream()
+                .map(it -> tags(it.failure().name(), it.entry().instance().service())
+                        .and("address", Target.of(it.entry().instance()).toString()));
+        new DiagnosisGauge(
+                "gossip.unresponsive.instances",
+                "Instances that are up, but have not answered this application for 30 seconds",
+                instances,
+                tags("none", "").and("address", ""),
+                System::nanoTime,
+                common,
+                registry);
+    }
+
+    private DiagnosisGauge(
+            String name,
+            String description,
+            Supplier<Stream<Tags>> alarms,
+            Tags none,
+            LongSupplier clock,
+            Tags common,
+            MeterRegistry registry) {
         this.alarms = alarms;
         this.clock = clock;
         expiryNanos = clock.getAsLong();
-        series = MultiGauge.builder(NAME).tags(common).description(DESCRIPTION).register(registry);
+        series = MultiGauge.builder(name).tags(common).description(description).register(registry);
         // Without a series that always exists, no scrape would update the others.
-        Tags none = tags("none", "");
-        Gauge.builder(NAME, () -> count(none))
+
+        Gauge.builder(name, () -> count(none))
                 .tags(common.and(none))
-                .description(DESCRIPTION)
+                .description(description)
                 .register(registry);
     }
 
@@ -50,7 +83,7 @@ final class DiagnosisGauge {
         if (clock.getAsLong() - expiryNanos >= 0) {
             expiryNanos = clock.getAsLong() + CACHE_NANOS;
             counts = new LinkedHashMap<>();
-            alarms.get().forEach(it -> counts.merge(tags(it.kind().name(), it.service()), 1, Integer::sum));
+            alarms.get().forEach(it -> counts.merge(it, 1, Integer::sum));
             series.register(counts.keySet().stream()
                     .limit(MAX_ALARMS)
                     .<MultiGauge.Row<?>>map(it -> MultiGauge.Row.of(it, () -> count(it)))

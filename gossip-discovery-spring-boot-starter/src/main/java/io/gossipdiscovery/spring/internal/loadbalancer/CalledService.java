@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.node.Node;
@@ -21,8 +22,7 @@ import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.Response;
 
 /**
- * Tells the node about the calls of Spring's own load balancer to one service. The node then probes an instance that does
- * not answer, reports a name that has no instance, and checks the ports of lost instances often enough to keep those that
+ * Tells the node about the calls of Spring's own load balancer to one service. The node then reports a name that has no instance, and checks the ports of lost instances often enough to keep those that
  * still run. Thread-safe.
  */
 public final class CalledService
@@ -65,8 +65,10 @@ public final class CalledService
         ServiceInstance instance = chosen == null ? null : chosen.getServer();
         Node running = node.runningNode().orElse(null);
         if (instance != null && running != null) {
-            running.callers().unansweredCalls().started(service, targetOf(instance), System.nanoTime());
-            running.callers().missingServices().add(service, sourceOf(instance), Instant.now());
+
+            running.callers()
+                    .missingServices()
+                    .add(service, sourceOf(instance, service, node.catalog()), Instant.now());
         }
     }
 
@@ -81,14 +83,14 @@ public final class CalledService
         if (instance == null && completion.status() == CompletionContext.Status.DISCARD) {
             running.callers().missingServices().add(service, Found.NOWHERE, Instant.now());
         } else if (instance != null && completion.status() == CompletionContext.Status.SUCCESS) {
-            Target target = targetOf(instance);
-            running.callers().unansweredCalls().answered(target);
+
             // An error response does not keep an unconfirmed instance listed, because it may come from a proxy.
-            if (ResponseStatus.of(completion.getClientResponse()) < 300) {
+            Object response = completion.getClientResponse();
+            if (!ResponseStatus.isMissing(response) && ResponseStatus.of(response) < 300) {
                 if (succeededNanos.size() >= MAX_ADDRESSES) {
                     succeededNanos.clear();
                 }
-                succeededNanos.put(target, System.nanoTime());
+                succeededNanos.put(targetOf(instance), System.nanoTime());
             }
         }
     }
@@ -114,8 +116,19 @@ public final class CalledService
         return new Target(Objects.requireNonNullElse(instance.getHost(), ""), instance.getPort());
     }
 
-    /** Returns where a load balancer has found an instance that it has chosen. */
-    public static Found sourceOf(ServiceInstance instance) {
-        return instance instanceof GossipServiceInstance ? Found.BY_GOSSIP : Found.IN_OTHER_REGISTRY;
+    /** Returns where a load balancer has found an instance that it has chosen. The WebMVC gateway wraps the instance, so only its address identifies it. */
+    public static Found sourceOf(ServiceInstance instance, String service, Catalog catalog) {
+        boolean isOurs = instance instanceof GossipServiceInstance
+                || catalog.all(service).stream()
+                        .anyMatch(it -> it.instance().port() == instance.getPort()
+                                && hasHost(instance, it.instance().host()));
+        return isOurs ? Found.BY_GOSSIP : Found.IN_OTHER_REGISTRY;
+    }
+
+    private static boolean hasHost(ServiceInstance instance, String host) {
+        String given = Objects.requireNonNullElse(instance.getHost(), "");
+        return given.startsWith("[")
+                ? given.length() == host.length() + 2 && given.startsWith(host, 1)
+                : given.equals(host);
     }
 }

@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.loadbalancer.ResponseData;
+import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.servlet.function.ServerResponse;
 
@@ -12,6 +13,14 @@ public final class ResponseStatus {
             "org.springframework.web.servlet.function.ServerResponse", ResponseStatus.class.getClassLoader());
 
     private ResponseStatus() {}
+
+    /**
+     * Returns whether a call that is reported as a success got no response. Spring passes the raw response only if it could not read the
+     * status. For a POST, {@code HttpURLConnection} does not wait for the response until then, so that is where it times out.
+     */
+    public static boolean isMissing(@Nullable Object response) {
+        return response instanceof ClientHttpResponse;
+    }
 
     /** Returns the HTTP status, or 200 for a response that has none. */
     public static int of(@Nullable Object response) {

@@ -3,12 +3,13 @@ package io.gossipdiscovery.spring.internal.node;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.catalog.AnswerTracker;
+import io.gossipdiscovery.internal.catalog.ServiceAnswers.Unresponsive;
 import io.gossipdiscovery.internal.client.SeedPoller;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
-import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.context.SmartLifecycle;
 
 /** Stands in for the node in client mode, and answers from the catalog that it reads from a seed. Thread-safe. */
-public final class ClientNode implements GossipNode, SmartLifecycle, AutoCloseable, AopInfrastructureBean {
+public final class ClientNode implements CallingNode, SmartLifecycle, AutoCloseable, AopInfrastructureBean {
     private final NodeConfig config;
     private final boolean hasOwnSeeds;
     private final boolean isLoopback;
@@ -75,6 +76,16 @@ public final class ClientNode implements GossipNode, SmartLifecycle, AutoCloseab
     @Override
     public Optional<GossipDiscovery> running() {
         return Optional.empty();
+    }
+
+    @Override
+    public AnswerTracker answers() {
+        return poller.answers();
+    }
+
+    @Override
+    public List<Unresponsive> unresponsive() {
+        return poller.unresponsive();
     }
 
     @Override

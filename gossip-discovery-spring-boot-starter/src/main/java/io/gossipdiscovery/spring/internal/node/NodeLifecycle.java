@@ -4,7 +4,9 @@ import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.config.StartFailedException;
+import io.gossipdiscovery.internal.catalog.AnswerTracker;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.catalog.ServiceAnswers.Unresponsive;
 import io.gossipdiscovery.internal.catalog.records.InstanceHostValidator;
 import io.gossipdiscovery.internal.config.BindConfig;
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -13,7 +15,6 @@ import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
-import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ import org.springframework.core.env.Environment;
  * beans and stops after them. If a bean looks up a service while it is being created, the node
  * starts even earlier. Thread-safe. Reading takes no lock.
  */
-public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoCloseable, AopInfrastructureBean {
+public final class NodeLifecycle implements CallingNode, SmartLifecycle, AutoCloseable, AopInfrastructureBean {
 
     private static final Logger log = LoggerFactory.getLogger(NodeLifecycle.class);
 
@@ -148,6 +149,18 @@ public final class NodeLifecycle implements GossipNode, SmartLifecycle, AutoClos
     /** Does the same as {@link #running}, for callers that need the internals of the node. */
     public Optional<Node> runningNode() {
         return running ? Optional.ofNullable(latest) : Optional.empty();
+    }
+
+    @Override
+    public AnswerTracker answers() {
+        Node node = latest;
+        // An application may call the instances of another source before the node has started.
+        return node == null ? new AnswerTracker(nanos -> {}) : node.callers().answers();
+    }
+
+    @Override
+    public List<Unresponsive> unresponsive() {
+        return runningNode().map(it -> it.callers().unresponsive()).orElse(List.of());
     }
 
     @Override

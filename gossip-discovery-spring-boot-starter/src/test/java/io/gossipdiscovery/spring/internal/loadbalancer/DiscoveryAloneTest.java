@@ -14,6 +14,7 @@ import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.node.NodeDiagnostics;
 import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
+import io.gossipdiscovery.internal.swim.runtime.PingReply;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
@@ -169,13 +170,14 @@ class DiscoveryAloneTest {
                     .isThrownBy(() ->
                             client.get().uri("http://shop/missing").retrieve().toBodilessEntity());
             node.callers()
-                    .unansweredCalls()
+                    .answers()
                     .sweep(
                             node.catalog(),
                             silent -> {
                                 probed.addAll(silent);
                                 return Set.of();
                             },
+                            any -> PingReply.RECEIVED,
                             System.nanoTime() + LIMIT.toNanos());
         }
 

@@ -13,9 +13,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,7 @@ public final class Balancer<T> {
     /** The default for the maximum time that an instance stays ejected. */
     public static final Duration DEFAULT_EJECTION_TIME = Duration.ofMinutes(5);
 
+    private final boolean isAdaptive;
     private final InstanceTable<T> instances;
     private final PriorityChooser priorities;
     private final Reporter reporter;
@@ -63,6 +66,7 @@ public final class Balancer<T> {
         if (ejectionTime.isNegative()) {
             throw new IllegalArgumentException("ejection-time is negative: " + ejectionTime);
         }
+        this.isAdaptive = isAdaptive;
         instances = new InstanceTable<>(targetOf, random, ejectionTime);
         priorities = new PriorityChooser(new InstanceChooser(random, isAdaptive), random);
         reporter = new Reporter(instances);
@@ -113,6 +117,20 @@ public final class Balancer<T> {
         instances.ejections.expire(nowNanos);
         Member<T> chosen = priorities.choose(instances.levelsOf(allowed, nowNanos), tried, nowNanos);
         return Optional.of(chosen.candidate().instance());
+    }
+
+    /**
+     * Picks an instance, and picks again if the caller knows that this one does not answer. Strict round robin never does.
+     *
+     * @param passOver returns the instances to avoid, or none if the given pick stands. It runs without the lock
+     */
+    public Optional<T> pick(
+            List<T> allowed, Collection<Target> tried, Function<T, Set<Target>> passOver, long nowNanos) {
+        Optional<T> first = pick(allowed, tried, nowNanos);
+        Set<Target> avoided = first.filter(any -> isAdaptive).map(passOver).orElse(Set.of());
+        return avoided.isEmpty()
+                ? first
+                : pick(allowed, Stream.concat(tried.stream(), avoided.stream()).toList(), nowNanos);
     }
 
     /** Records the start of a call. The application may have chosen the instance itself. */

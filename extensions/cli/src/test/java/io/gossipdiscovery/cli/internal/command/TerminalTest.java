@@ -127,7 +127,7 @@ class TerminalTest {
 
     private Result run(String... arguments) {
         List<String> all = new ArrayList<>(List.of(arguments));
-        all.addAll(List.of("--seed", node.address().toString()));
+        all.addAll(List.of("--seed", node.address().toString(), "--no-encryption"));
         return new TestCluster("").run(all.toArray(String[]::new));
     }
 

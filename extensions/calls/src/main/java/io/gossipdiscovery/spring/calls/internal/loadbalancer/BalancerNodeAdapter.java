@@ -13,6 +13,8 @@ import io.gossipdiscovery.internal.report.calls.ConnectionFailure;
 import io.gossipdiscovery.internal.report.history.HistoryEntry;
 import io.gossipdiscovery.internal.report.history.HistoryEntry.Kind;
 import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
+import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
+import io.gossipdiscovery.spring.internal.loadbalancer.ClientExceptions;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.time.Instant;
 import java.util.List;
@@ -22,6 +24,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.spi.LoggingEventBuilder;
+import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Connects the load balancer of one service to the node. It reports calls to the node and events such as ejections to
@@ -79,6 +82,9 @@ public final class BalancerNodeAdapter {
             // Report a result even after an exception. Otherwise, the check would stay urgent and be repeated in a
             // tight loop.
             balancer.checked(request, failure, startNanos, System.nanoTime());
+        }
+        if (failure.isEmpty()) {
+            node.answers().of(service).connected(request.target());
         }
         instances.checked(request.target(), failure.isEmpty());
         update();
@@ -178,13 +184,9 @@ public final class BalancerNodeAdapter {
                 .ifPresent(running.history()::add);
     }
 
-    /** Tells the node that a call has started, so that it probes the instance unless that answers soon. */
-    void started(Target instance, long nowNanos) {
-        node.runningNode().ifPresent(it -> it.callers().unansweredCalls().started(service, instance, nowNanos));
-    }
-
-    void answered(Target instance) {
-        node.runningNode().ifPresent(it -> it.callers().unansweredCalls().answered(instance));
+    /** Tells the node where the load balancer has found the instance of a call. */
+    void found(ServiceInstance instance) {
+        found(CalledService.sourceOf(instance, service, node.catalog()));
     }
 
     /**

@@ -5,7 +5,8 @@ import io.gossipdiscovery.calls.internal.balancer.Call;
 import io.gossipdiscovery.calls.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.report.calls.ConnectionFailure;
 import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
-import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
+import io.gossipdiscovery.spring.internal.loadbalancer.ClientExceptions;
+import io.gossipdiscovery.spring.internal.loadbalancer.GatewayRequests;
 import io.gossipdiscovery.spring.internal.loadbalancer.ResponseStatus;
 import java.net.URI;
 import java.util.Objects;
@@ -18,7 +19,6 @@ import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.client.ClientHttpResponse;
 
 /**
  * Tells the {@link Balancer} of one service when each call starts and how it ends. Runs on the
@@ -60,10 +60,10 @@ public final class CallReporter
         if (service.isFallback(instance)) {
             service.fallbackCalls.increment();
         } else {
-            node.found(CalledService.sourceOf(instance));
+            node.found(instance);
         }
         long now = System.nanoTime();
-        node.started(CalledService.targetOf(instance), now);
+
         GatewayAttempts.add(new GatewayAttempts.Attempt(this, request, instance));
         if (isWebSocket(request)) {
             // Do not track a WebSocket as a call: it lasts until the user disconnects, and the
@@ -88,9 +88,7 @@ public final class CallReporter
             node.update();
         }
         if (exception == null) {
-            if (chosen != null && chosen.getServer() != null) {
-                node.answered(CalledService.targetOf(chosen.getServer()));
-            }
+
             answered(request, completion.getClientResponse());
         } else {
             failed(request, exception);
@@ -102,11 +100,7 @@ public final class CallReporter
      * HTTP client.
      */
     private void answered(@Nullable Request<?> request, @Nullable Object response) {
-        if (response instanceof ClientHttpResponse) {
-            // Spring passes a raw ClientHttpResponse only if it could not read the status code. For
-            // a POST, HttpURLConnection does not wait for the response until the status code is
-            // read, so that is where a read timeout occurs. Therefore, count this case as a
-            // timeout.
+        if (ResponseStatus.isMissing(response)) {
             end(request, Outcome.TIMEOUT);
         } else {
             end(request, Outcome.ofHttpStatus(ResponseStatus.of(response)));
@@ -144,12 +138,12 @@ public final class CallReporter
             return;
         }
         ServiceInstance called = call.instance();
-        boolean isGateway = GatewayAttempts.urlOf(request) != null;
+        boolean isGateway = GatewayRequests.urlOf(request) != null;
         ConnectionFailure failure =
                 ClientExceptions.failureOf(exception, called, isGateway).orElse(null);
         boolean isFromRedirect = failure == ConnectionFailure.TLS && !usesTls(called, request);
         if (failure == null || isFromRedirect) {
-            Outcome outcome = ClientExceptions.outcomeOf(exception);
+            Outcome outcome = ExceptionOutcome.of(exception);
             boolean isCancelled =
                     outcome == Outcome.TIMEOUT && !ClientExceptions.isReadTimeout(exception, called, isGateway);
             end(call, isCancelled ? Outcome.CANCELLED : outcome);
@@ -175,16 +169,16 @@ public final class CallReporter
      * come from following a redirect, and is not the instance's fault.
      */
     private static boolean usesTls(ServiceInstance called, Request<Object> request) {
-        RequestData data = GatewayAttempts.dataOf(request);
+        RequestData data = GatewayRequests.dataOf(request);
         if (called.isSecure() || data == null) {
             return called.isSecure();
         }
-        URI url = Objects.requireNonNullElse(GatewayAttempts.urlOf(request), data.getUrl());
+        URI url = Objects.requireNonNullElse(GatewayRequests.urlOf(request), data.getUrl());
         return "https".equalsIgnoreCase(url.getScheme());
     }
 
     private static boolean isWebSocket(Request<?> request) {
-        RequestData data = GatewayAttempts.dataOf(request);
+        RequestData data = GatewayRequests.dataOf(request);
         HttpHeaders headers = data == null ? null : data.getHeaders();
         return headers != null && "websocket".equalsIgnoreCase(headers.getUpgrade());
     }

@@ -1,8 +1,10 @@
 package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 
+import static io.gossipdiscovery.spring.internal.loadbalancer.GatewayRequests.dataOf;
+import static io.gossipdiscovery.spring.internal.loadbalancer.GatewayRequests.urlOf;
+
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
-import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 
 /**
  * Records the load balancer's choices in the attributes of a gateway request. If the gateway's {@code Retry} filter
@@ -18,14 +19,6 @@ import org.springframework.cloud.client.loadbalancer.RequestDataContext;
  */
 final class GatewayAttempts {
     private static final String ATTRIBUTE = GatewayAttempts.class.getName();
-
-    /**
-     * The request attributes in which the WebFlux and WebMVC gateways store the instance's URL.
-     * They are spelled out, because the gateway classes may be missing.
-     */
-    private static final List<String> URL_ATTRIBUTES = List.of(
-            "org.springframework.cloud.gateway.support.ServerWebExchangeUtils.gatewayRequestUrl",
-            "GatewayServerMvc.gatewayRequestUrl");
 
     private GatewayAttempts() {}
 
@@ -68,23 +61,5 @@ final class GatewayAttempts {
     /** Returns the latest attempt, or null if the route has no load balancer. */
     static @Nullable Attempt latest(Map<String, Object> attributes) {
         return attributes.get(ATTRIBUTE) instanceof History history ? history.latest : null;
-    }
-
-    /** Returns the URL that a gateway calls, or null if the request is not a gateway's. */
-    static @Nullable URI urlOf(Request<?> request) {
-        RequestData data = dataOf(request);
-        Map<String, Object> attributes = data == null ? null : data.getAttributes();
-        for (String name : URL_ATTRIBUTES) {
-            if (attributes != null && attributes.get(name) instanceof URI url) {
-                return url;
-            }
-        }
-        return null;
-    }
-
-    static @Nullable RequestData dataOf(@Nullable Request<?> request) {
-        return request != null && request.getContext() instanceof RequestDataContext context
-                ? context.getClientRequest()
-                : null;
     }
 }

@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 import io.gossipdiscovery.calls.internal.balancer.CandidateSubset;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.spring.internal.loadbalancer.AnswerReporter;
 import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
 import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -39,17 +40,20 @@ final class GossipLoadBalancer implements ReactorServiceInstanceLoadBalancer, Ao
     private final GossipNode node;
     private final ServiceBalancer service;
     private final CallReporter reporter;
+    private final AnswerReporter answers;
     private final SingletonSupplier<ServiceInstanceListSupplier> chain;
 
     GossipLoadBalancer(
             GossipNode node,
             ServiceBalancer service,
             CallReporter reporter,
+            AnswerReporter answers,
             ObjectProvider<ServiceInstanceListSupplier> suppliers,
             LoadBalancerZoneConfig zone) {
         this.node = node;
         this.service = service;
         this.reporter = reporter;
+        this.answers = answers;
         chain = SingletonSupplier.of(() ->
                 withoutRetryAndZoneSuppliers(suppliers.getIfAvailable(NoopServiceInstanceListSupplier::new), zone));
     }
@@ -115,8 +119,9 @@ final class GossipLoadBalancer implements ReactorServiceInstanceLoadBalancer, Ao
     }
 
     private Response<ServiceInstance> pick(List<ServiceInstance> allowed, List<Target> tried) {
-        ServiceInstance chosen =
-                service.balancer().pick(allowed, tried, System.nanoTime()).orElse(null);
+        ServiceInstance chosen = service.balancer()
+                .pick(allowed, tried, it -> answers.passOver(it, allowed), System.nanoTime())
+                .orElse(null);
         reporter.follow();
         if (chosen == null) {
             log.warn("No servers available for service: {}", service.service());

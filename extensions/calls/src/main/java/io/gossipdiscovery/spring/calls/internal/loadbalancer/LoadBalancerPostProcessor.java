@@ -1,13 +1,12 @@
 package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 
+import io.gossipdiscovery.spring.internal.loadbalancer.AnswerReporter;
+import io.gossipdiscovery.spring.internal.loadbalancer.RoundRobinPostProcessor;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
-import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClientConfiguration;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
 import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
@@ -51,7 +50,7 @@ public final class LoadBalancerPostProcessor implements BeanPostProcessor, AopIn
 
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
-        Class<?> configuration = configurationOf(name);
+        Class<?> configuration = RoundRobinPostProcessor.configurationOf(name, context);
         if (configuration == null || configuration.getNestHost() != LoadBalancerClientConfiguration.class) {
             return bean;
         }
@@ -60,6 +59,7 @@ public final class LoadBalancerPostProcessor implements BeanPostProcessor, AopIn
                     context.getBean(NodeLifecycle.class),
                     context.getBean(ServiceBalancer.class),
                     context.getBean(CallReporter.class),
+                    context.getBean(AnswerReporter.class),
                     context.getBeanProvider(ServiceInstanceListSupplier.class),
                     context.getBean(LoadBalancerZoneConfig.class));
         }
@@ -75,15 +75,5 @@ public final class LoadBalancerPostProcessor implements BeanPostProcessor, AopIn
                 .map(it -> rule.apply(ServiceInstanceListSupplier.builder().withBase(it))
                         .build(context))
                 .orElse(chain);
-    }
-
-    /** Returns the class whose method has created a bean, if any. */
-    private @Nullable Class<?> configurationOf(String name) {
-        Method factory = context.containsBeanDefinition(name)
-                        && context.getBeanFactory().getMergedBeanDefinition(name)
-                                instanceof RootBeanDefinition definition
-                ? definition.getResolvedFactoryMethod()
-                : null;
-        return factory == null ? null : factory.getDeclaringClass();
     }
 }

@@ -262,7 +262,7 @@ public final class ServiceBalancer {
             return selection; // The load balancer's instances did not come from this selection.
         }
         Snapshot calls = balancer.snapshot(nowNanos);
-        return Router.explain(selection, calls.ejections().keySet(), calls.called());
+        return BalancedSelection.of(selection, calls.ejections().keySet(), calls.called());
     }
 
     /** Updates the instances if they came from gossip, and returns whether they did. */

@@ -33,7 +33,7 @@ public final class WebFluxGatewayFilter implements GlobalFilter, Ordered, AopInf
                 .doOnCancel(() -> end(
                         attempt, upload.isRunning ? Outcome.ABANDONED : IncomingRequest.outcomeOfCancellation(context)))
                 .doOnError(e -> {
-                    if (upload.isRunning && ClientExceptions.outcomeOf(e) == Outcome.TIMEOUT) {
+                    if (upload.isRunning && ExceptionOutcome.of(e) == Outcome.TIMEOUT) {
                         end(attempt, Outcome.ABANDONED);
                     }
                 }));

@@ -13,6 +13,7 @@ import io.gossipdiscovery.calls.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.report.calls.ConnectionFailure;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+import io.gossipdiscovery.spring.internal.loadbalancer.ClientExceptions;
 import io.netty.channel.ConnectTimeoutException;
 import java.io.EOFException;
 import java.io.FileNotFoundException;
@@ -60,19 +61,18 @@ class ClientExceptionsTest {
 
     @Test
     void anExceptionOfTheApplicationIsNoFaultOfTheInstance() {
-        assertThat(ClientExceptions.outcomeOf(new IllegalStateException("the bulkhead is full")))
+        assertThat(ExceptionOutcome.of(new IllegalStateException("the bulkhead is full")))
                 .isEqualTo(Outcome.ABANDONED);
-        assertThat(ClientExceptions.outcomeOf(new ConnectionRequestTimeoutException()))
-                .isEqualTo(Outcome.ABANDONED);
-        assertThat(ClientExceptions.outcomeOf(new ResourceAccessException("", new EOFException())))
+        assertThat(ExceptionOutcome.of(new ConnectionRequestTimeoutException())).isEqualTo(Outcome.ABANDONED);
+        assertThat(ExceptionOutcome.of(new ResourceAccessException("", new EOFException())))
                 .isEqualTo(Outcome.ERROR);
     }
 
     @Test
     void anExceptionWithAStatusCountsAsThatStatus() {
-        assertThat(ClientExceptions.outcomeOf(new HttpClientErrorException(HttpStatus.NOT_FOUND)))
+        assertThat(ExceptionOutcome.of(new HttpClientErrorException(HttpStatus.NOT_FOUND)))
                 .isEqualTo(Outcome.CLIENT_ERROR);
-        assertThat(ClientExceptions.outcomeOf(new HttpServerErrorException(HttpStatus.BAD_GATEWAY)))
+        assertThat(ExceptionOutcome.of(new HttpServerErrorException(HttpStatus.BAD_GATEWAY)))
                 .isEqualTo(Outcome.ERROR);
     }
 
@@ -125,7 +125,7 @@ class ClientExceptionsTest {
                         new SocketTimeoutException(),
                         new IOException(new InterruptedException()),
                         new TimeoutException()))
-                .map(ClientExceptions::outcomeOf)
+                .map(ExceptionOutcome::of)
                 .containsOnly(Outcome.TIMEOUT);
     }
 
@@ -134,7 +134,7 @@ class ClientExceptionsTest {
         Throwable aborted = blocking("http://127.0.0.1:8080/port", new ClientAbortException(new EOFException()));
 
         assertThat(ClientExceptions.failureOf(aborted, CALLED, true)).isEmpty();
-        assertThat(ClientExceptions.outcomeOf(aborted)).isEqualTo(Outcome.ABANDONED);
+        assertThat(ExceptionOutcome.of(aborted)).isEqualTo(Outcome.ABANDONED);
     }
 
     /** Gives an exception the stack of a real attempt to connect. */

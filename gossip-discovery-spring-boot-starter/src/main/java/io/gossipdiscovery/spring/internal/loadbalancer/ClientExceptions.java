@@ -1,6 +1,5 @@
-package io.gossipdiscovery.spring.calls.internal.loadbalancer;
+package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.report.calls.ConnectionFailure;
 import java.io.EOFException;
 import java.io.IOException;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
@@ -35,7 +35,7 @@ import org.springframework.web.reactive.function.client.WebClientResponseExcepti
  * operating system localizes error messages. Some types are compared by name, because their
  * libraries may not be on the classpath.
  */
-final class ClientExceptions {
+public final class ClientExceptions {
     /** Maximum number of nested causes to look at. */
     private static final int MAX_CAUSES = 8;
 
@@ -74,31 +74,35 @@ final class ClientExceptions {
 
     private ClientExceptions() {}
 
-    /**
-     * Classifies an exception that is not a connection failure. If it is unrelated to I/O, as with
-     * a full bulkhead, the instance is not at fault.
-     */
-    static Outcome outcomeOf(Throwable exception) {
-        List<Throwable> causes = causes(exception);
-        if (hasHungUp(exception) || causes.stream().anyMatch(it -> POOL_EXHAUSTED.contains(name(it)))) {
-            return Outcome.ABANDONED;
-        }
+    /** Returns the status of the response that an exception stands for, as when an interceptor has thrown it. */
+    public static OptionalInt statusOf(Throwable exception) {
         if (exception instanceof RestClientResponseException answer) {
-            return Outcome.ofHttpStatus(answer.getStatusCode().value());
+            return OptionalInt.of(answer.getStatusCode().value());
         }
-        if (HAS_WEB_CLIENT && exception instanceof WebClientResponseException answer) {
-            return Outcome.ofHttpStatus(answer.getStatusCode().value());
-        }
-        if (causes.stream().anyMatch(ClientExceptions::hasStoppedWaiting)) {
-            return Outcome.TIMEOUT;
-        }
-        return causes.stream().anyMatch(ClientExceptions::isFromTransport) ? Outcome.ERROR : Outcome.ABANDONED;
+        return HAS_WEB_CLIENT && exception instanceof WebClientResponseException answer
+                ? OptionalInt.of(answer.getStatusCode().value())
+                : OptionalInt.empty();
+    }
+
+    /** Returns whether the call has ended because of this application's own pool, or of the client of its incoming request. */
+    public static boolean isCallersFault(Throwable exception) {
+        return hasHungUp(exception) || causes(exception).stream().anyMatch(it -> POOL_EXHAUSTED.contains(name(it)));
+    }
+
+    /** Returns whether a timeout, an interrupt or a cancellation has ended the call. */
+    public static boolean isGivenUp(Throwable exception) {
+        return causes(exception).stream().anyMatch(ClientExceptions::hasStoppedWaiting);
+    }
+
+    /** Returns whether an exception has to do with I/O, unlike that of a full bulkhead. */
+    public static boolean isIo(Throwable exception) {
+        return causes(exception).stream().anyMatch(ClientExceptions::isFromTransport);
     }
 
     /** Returns whether the client's own timeout has ended the call, rather than a cancellation. */
-    static boolean isReadTimeout(Throwable exception, ServiceInstance called, boolean isGateway) {
+    public static boolean isReadTimeout(Throwable exception, ServiceInstance called, boolean isGateway) {
         return isAbout(called, exception, isGateway)
-                && outcomeOf(exception) == Outcome.TIMEOUT
+                && !isCallersFault(exception)
                 && causes(exception).stream().anyMatch(it -> name(it).contains("Timeout"));
     }
 
@@ -112,12 +116,13 @@ final class ClientExceptions {
      *
      * @param isGateway whether the request is a gateway's, whose client may wrap the exception
      */
-    static Optional<ConnectionFailure> failureOf(Throwable exception, ServiceInstance called, boolean isGateway) {
+    public static Optional<ConnectionFailure> failureOf(
+            Throwable exception, ServiceInstance called, boolean isGateway) {
         return isAbout(called, exception, isGateway) && !hasHungUp(exception) ? failureOf(exception) : Optional.empty();
     }
 
     /** Classifies an exception that is known to come from the connection to the instance. */
-    static Optional<ConnectionFailure> failureOf(Throwable exception) {
+    public static Optional<ConnectionFailure> failureOf(Throwable exception) {
         List<Throwable> causes = causes(exception);
         if (causes.stream().anyMatch(ClientExceptions::isConnectTimeout)) {
             return Optional.of(ConnectionFailure.TIMED_OUT);
