@@ -7,6 +7,7 @@ import io.gossipdiscovery.spring.internal.loadbalancer.LbScheme;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -63,13 +64,18 @@ class SameRequestsTest {
     void theBalancersFiltersAndInterceptorsAreThoseOfPlainSpringCloud(String client) {
         List<String> expected =
                 new ArrayList<>(callHandlingOf(control.byName.get(client).application()));
-        // The only exception: these replace the scheme lb, for which Eureka's instances need no help.
+        // These replace the scheme lb, for which Eureka's instances need no help.
         expected.add(LbScheme.ForRestClient.class.getName());
         expected.add(LbScheme.ForWebClient.class.getName());
 
-        assertThat(callHandlingOf(ours.byName.get(client).application()))
-                .contains(RoundRobinLoadBalancer.class.getName())
-                .containsExactlyInAnyOrderElementsOf(expected);
+        // This subclass passes over the instances that do not answer.
+        assertThat(Collections.replaceAll(
+                        expected,
+                        RoundRobinLoadBalancer.class.getName(),
+                        LbScheme.class.getPackageName() + ".AnsweringRoundRobin"))
+                .isTrue();
+
+        assertThat(callHandlingOf(ours.byName.get(client).application())).containsExactlyInAnyOrderElementsOf(expected);
     }
 
     @Test
