@@ -2,7 +2,7 @@
 rule_files:
   - prometheus-alerts.yaml
 
-evaluation_interval: 1m
+evaluation_interval: 15s
 
 tests:
   - name: a healthy cluster causes no alert
@@ -48,7 +48,13 @@ tests:
         values: 0x20 1x40
       - series: gossip_internal_errors_total{gossip_cluster="shop", job="cart", instance="a"}
         values: 0x60
+      - series: gossip_start_time_seconds{gossip_cluster="shop", job="cart", instance="a"}
+        values: 1001x60
+      - series: gossip_start_time_seconds{gossip_cluster="shop", job="stock", instance="b"}
+        values: 1002x60
       # Another cluster with the same name.
+      - series: gossip_start_time_seconds{gossip_cluster="shop", namespace="test", job="cart", instance="c"}
+        values: 1003x60
       - series: gossip_members{gossip_cluster="shop", namespace="test", status="alive", job="cart", instance="c"}
         values: 1x60
       - series: gossip_isolated{gossip_cluster="shop", namespace="test", job="cart", instance="c"}
@@ -71,6 +77,12 @@ tests:
         values: 1x30
       - series: gossip_members{gossip_cluster="shop", status="suspect", job="cart", instance="b"}
         values: 1x30
+      - series: gossip_start_time_seconds{gossip_cluster="shop", job="cart", instance="a"}
+        values: 1001x30
+      - series: gossip_start_time_seconds{gossip_cluster="shop", job="cart", instance="b"}
+        values: 1002x30
+      - series: gossip_start_time_seconds{gossip_cluster="shop", job="cart", instance="c"}
+        values: 1003x30
       - series: gossip_isolated{gossip_cluster="shop", job="cart", instance="a"}
         values: 0x30
       - series: gossip_isolated{gossip_cluster="shop", job="cart", instance="b"}
@@ -127,7 +139,7 @@ tests:
               gossip_service: stock
             exp_annotations:
               summary: An instance of stock fails or is slow
-              description: "2 applications send it fewer calls. Their log and their cluster page name it. Fix or restart it."
+              description: "Callers send it fewer calls. Their log and their cluster page name it. Fix or restart it."
 
   - name: the diagnosis causes one alert for the cluster, after two minutes
     interval: 1m
@@ -172,9 +184,9 @@ tests:
     interval: 1m
     input_series:
       - series: gossip_problems{gossip_cluster="shop", kind="last_resort", job="cart", instance="a"}
-        values: 0x8 1 1
+        values: 0x7 1 1 1
       - series: gossip_problems{gossip_cluster="shop", kind="last_resort", job="stock", instance="c"}
-        values: 0x8 1 1
+        values: 0x7 1 1 1
       - series: gossip_problems{gossip_cluster="shop", kind="tcp_blocked", job="cart", instance="a"}
         values: 1x10
       - series: gossip_problems{gossip_cluster="shop", kind="bridge_open", job="cart", instance="a"}
@@ -187,7 +199,7 @@ tests:
           - { labels: '{alertname="GossipProblem", kind="tcp_blocked"}', value: 1 }
           - { labels: '{alertname="GossipProblem", kind="bridge_open"}', value: 1 }
 
-  # The outage begins at 10m. The alert fires in each of the 47 minutes from 14m to 60m.
+  # The outage begins at 10m. The alert fires in each evaluation from 13m15s to 60m.
   - name: behind a circuit breaker that admits three calls a minute, the critical alert fires and stays
     interval: 1m
     input_series:
@@ -199,7 +211,7 @@ tests:
       - expr: sum by (alertname) (count_over_time(ALERTS{alertstate="firing"}[1h]))
         eval_time: 1h
         exp_samples:
-          - { labels: '{alertname="GossipCallsFail"}', value: 47 }
+          - { labels: '{alertname="GossipCallsFail"}', value: 188 }
     alert_rule_test:
       - alertname: GossipCallsFail
         eval_time: 14m
@@ -261,7 +273,7 @@ tests:
       - expr: sum by (alertname) (count_over_time(ALERTS{alertstate="firing"}[1h]))
         eval_time: 1h
         exp_samples:
-          - { labels: '{alertname="GossipSomeCallsFail"}', value: 50 }
+          - { labels: '{alertname="GossipSomeCallsFail"}', value: 197 }
 
   - name: one failing pod among busier ones is only a warning
     interval: 1m
@@ -274,7 +286,7 @@ tests:
       - expr: sum by (alertname) (count_over_time(ALERTS{alertstate="firing"}[30m]))
         eval_time: 30m
         exp_samples:
-          - { labels: '{alertname="GossipSomeCallsFail"}', value: 20 }
+          - { labels: '{alertname="GossipSomeCallsFail"}', value: 77 }
 
   - name: usual errors, client errors, a burst, a restart and a few rare calls cause no alert
     interval: 1m
@@ -314,3 +326,295 @@ tests:
       - eval_time: 8m
         alertname: GossipInstanceUnresponsive
         exp_alerts: []
+
+  # The outage begins at 1m06s, so that it passes the threshold just after a scrape.
+  - name: a called service without an instance is critical within two minutes, until it is back
+    interval: 15s
+    input_series:
+      - series: gossip_outage_seconds{gossip_cluster="shop", gossip_service="stock", job="cart", instance="a"}
+        values: _x6 24+15x34 0x12
+      - series: gossip_callable_instances{gossip_cluster="shop", gossip_service="stock", job="cart", instance="a"}
+        values: 2x4 0x35 1x12
+      # The instances have crashed, which causes no second alert.
+      - series: gossip_diagnosis{gossip_cluster="shop", gossip_service="stock", kind="no_instance", job="cart", instance="a"}
+        values: _x6 1x34 0x12
+    alert_rule_test:
+      - alertname: GossipServiceDown
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: { severity: critical, gossip_cluster: shop, gossip_service: stock }
+            exp_annotations:
+              summary: Calls to stock keep finding no instance
+              description: The page of any member of the cluster shop says what has happened to its instances. If it was stopped, look at the log of its successor.
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{alertname="GossipServiceDown"}', value: 1 }
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m30s
+        exp_samples: []
+
+  - name: the alert outlasts a pause between calls, and ends ten minutes after the last one
+    interval: 15s
+    input_series:
+      - series: gossip_outage_seconds{gossip_cluster="shop", gossip_service="stock", job="cart", instance="a"}
+        values: 0+15x8 0x12 stale
+      - series: gossip_callable_instances{gossip_cluster="shop", gossip_service="stock", job="cart", instance="a"}
+        values: 0x60
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 11m
+        exp_samples:
+          - { labels: '{alertname="GossipServiceDown"}', value: 1 }
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 13m
+        exp_samples: []
+
+  # It is down for 45 seconds of each minute, and its outages add up from the second crash on.
+  - name: an only instance that keeps crashing is critical, also between its restarts
+    interval: 15s
+    input_series:
+      - series: gossip_outage_seconds{gossip_cluster="shop", gossip_service="stock", job="cart", instance="a"}
+        values: 0 15 30 0 45 60 75 90 90 105 120 135 135 150 165 180 180 195 210 225 225
+      - series: gossip_callable_instances{gossip_cluster="shop", gossip_service="stock", job="cart", instance="a"}
+        values: 0 0 0 1 0 0 0 1 0 0 0 1 0 0 0 1 0 0 0 1 0
+    promql_expr_test:
+      - expr: sum by (alertname, severity) (count_over_time(ALERTS{alertstate="firing"}[5m]))
+        eval_time: 5m
+        exp_samples:
+          - { labels: '{alertname="GossipServiceDown", severity="critical"}', value: 14 } # each evaluation from 1m45s on
+
+  # The instance is down for a minute, and then needs 15 seconds to start. The second caller pushes its metrics once a minute.
+  - name: a rollout of a single instance, an unknown name and a stopped service that nobody calls cause no alert
+    interval: 15s
+    input_series:
+      - series: gossip_outage_seconds{gossip_cluster="shop", gossip_service="stock", job="cart", instance="a"}
+        values: _x4 0+15x5 0x12 stale
+      - series: gossip_callable_instances{gossip_cluster="shop", gossip_service="stock", job="cart", instance="a"}
+        values: 1x3 0x5 1x110
+      - series: gossip_outage_seconds{gossip_cluster="shop", gossip_service="stock", job="cart", instance="b"}
+        values: _x8 60
+      - series: gossip_callable_instances{gossip_cluster="shop", gossip_service="junk", job="cart", instance="a"}
+        values: NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN
+      - series: gossip_callable_instances{gossip_cluster="shop", gossip_service="billing", job="cart", instance="a"}
+        values: 1x3 0x116
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[30m])
+        eval_time: 30m
+        exp_samples: []
+
+  - name: the summary says what has happened to the instances
+    interval: 15s
+    input_series:
+      - series: gossip_diagnosis{gossip_cluster="shop", kind="instances_lost", reason="unhealthy", gossip_service="cart", job="cart", instance="a"}
+        values: 1x12
+      - series: gossip_diagnosis{gossip_cluster="shop", kind="instances_lost", reason="no_reply", gossip_service="orders", job="cart", instance="a"}
+        values: 1x12
+      - series: gossip_diagnosis{gossip_cluster="shop", kind="instances_lost", reason="crashed", gossip_service="stock", job="cart", instance="a"}
+        values: 1x12
+      - series: gossip_diagnosis{gossip_cluster="shop", kind="instances_lost", reason="crash_loop", gossip_service="tax", job="cart", instance="a"}
+        values: 1x12
+      # A node of 0.1.0 gives no reason.
+      - series: gossip_diagnosis{gossip_cluster="shop", kind="instances_lost", gossip_service="users", job="cart", instance="a"}
+        values: 1x12
+    alert_rule_test:
+      - alertname: GossipDiagnosis
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { severity: warning, gossip_cluster: shop, gossip_service: cart, kind: instances_lost, reason: unhealthy }
+            exp_annotations:
+              summary: cart has an instance whose health check fails
+              description: &details The page of any member of the cluster shop has the details. If you removed a crashed service on purpose, restart its callers.
+          - exp_labels: { severity: warning, gossip_cluster: shop, gossip_service: orders, kind: instances_lost, reason: no_reply }
+            exp_annotations:
+              summary: orders has an instance that does not reply
+              description: *details
+          - exp_labels: { severity: warning, gossip_cluster: shop, gossip_service: stock, kind: instances_lost, reason: crashed }
+            exp_annotations:
+              summary: stock has an instance that has crashed and was not replaced
+              description: *details
+          - exp_labels: { severity: warning, gossip_cluster: shop, gossip_service: tax, kind: instances_lost, reason: crash_loop }
+            exp_annotations:
+              summary: tax keeps crashing
+              description: *details
+          - exp_labels: { severity: warning, gossip_cluster: shop, gossip_service: users, kind: instances_lost }
+            exp_annotations:
+              summary: users has an instance that is unhealthy, does not reply or has crashed
+              description: *details
+
+  - name: a problem names its service or application, and a cut link is told once
+    interval: 15s
+    input_series:
+      - series: gossip_problems{gossip_cluster="shop", gossip_application="cart", kind="last_resort", job="cart", instance="a"}
+        values: 1x12
+      - series: gossip_service_problems{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", kind="last_resort", job="cart", instance="a"}
+        values: _ 1x11
+      - series: gossip_problems{gossip_cluster="shop", gossip_application="cart", kind="calls_slow", job="cart", instance="a"}
+        values: 1x12
+      - series: gossip_service_problems{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", kind="calls_slow", job="cart", instance="a"}
+        values: _ 1x11
+      - series: gossip_problems{gossip_cluster="shop", gossip_application="cart", kind="not_joined", job="cart", instance="a"}
+        values: 1x12
+      - series: gossip_problems{gossip_cluster="shop", gossip_application="cart", kind="udp_blocked", job="cart", instance="a"}
+        values: 1x12
+      - series: gossip_problems{gossip_cluster="shop", gossip_application="cart", kind="instance_unreachable", job="cart", instance="a"}
+        values: 1x12
+      - series: gossip_unresponsive_instances{gossip_cluster="shop", gossip_application="cart", gossip_service="stock", address="10.0.0.9:8080", kind="connection", job="cart", instance="a"}
+        values: _ 1x11
+    alert_rule_test:
+      - alertname: GossipProblem
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { severity: warning, gossip_cluster: shop, kind: last_resort, gossip_service: stock }
+            exp_annotations:
+              summary: No instance of stock is confirmed to be running
+              description: &more The cluster page and the health details of the applications that report it say more. Look up the kind in docs/reference/monitoring.md.
+          - exp_labels: { severity: warning, gossip_cluster: shop, kind: calls_slow, gossip_service: stock }
+            exp_annotations:
+              summary: Calls to stock have the problem calls_slow
+              description: *more
+          - exp_labels: { severity: warning, gossip_cluster: shop, kind: not_joined, gossip_application: cart }
+            exp_annotations:
+              summary: cart has the problem not_joined
+              description: *more
+          - exp_labels: { severity: warning, gossip_cluster: shop, kind: udp_blocked }
+            exp_annotations:
+              summary: The cluster shop has the problem udp_blocked
+              description: *more
+
+  - name: an instance that is scraped twice is one member
+    interval: 15s
+    input_series:
+      - series: gossip_start_time_seconds{gossip_cluster="shop", job="cart", instance="a"}
+        values: 1001x120
+      - series: gossip_isolated{gossip_cluster="shop", job="cart", instance="a"}
+        values: 0x120
+      - series: gossip_members{gossip_cluster="shop", status="alive", job="cart", instance="a"}
+        values: 2x120
+      - series: gossip_start_time_seconds{gossip_cluster="shop", job="pods", instance="10.0.0.1:8080"}
+        values: 1001x120
+      - series: gossip_isolated{gossip_cluster="shop", job="pods", instance="10.0.0.1:8080"}
+        values: 0x120
+      - series: gossip_members{gossip_cluster="shop", status="alive", job="pods", instance="10.0.0.1:8080"}
+        values: 2x120
+      - series: gossip_start_time_seconds{gossip_cluster="shop", job="cart", instance="b"}
+        values: 1002x120
+      - series: gossip_isolated{gossip_cluster="shop", job="cart", instance="b"}
+        values: 0x120
+      - series: gossip_members{gossip_cluster="shop", status="alive", job="cart", instance="b"}
+        values: 2x120
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[30m])
+        eval_time: 30m
+        exp_samples: []
+
+  # No series gets a staleness marker. The node e replaces d, and then one node stops each minute.
+  - name: pushed metrics of a rollout and a slow scale-in cause no alert
+    interval: 1m
+    input_series:
+      - series: gossip_start_time_seconds{gossip_cluster="shop", job="cart", instance="a"}
+        values: 1001x30
+      - series: gossip_isolated{gossip_cluster="shop", job="cart", instance="a"}
+        values: 0x30
+      - series: gossip_members{gossip_cluster="shop", status="alive", job="cart", instance="a"}
+        values: 4 4 4 4 4 5 4 4 4 4 3 2 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1
+      - series: gossip_start_time_seconds{gossip_cluster="shop", job="cart", instance="b"}
+        values: 1002x11
+      - series: gossip_isolated{gossip_cluster="shop", job="cart", instance="b"}
+        values: 0x11
+      - series: gossip_members{gossip_cluster="shop", status="alive", job="cart", instance="b"}
+        values: 4 4 4 4 4 5 4 4 4 4 3 2
+      - series: gossip_start_time_seconds{gossip_cluster="shop", job="cart", instance="c"}
+        values: 1003x10
+      - series: gossip_isolated{gossip_cluster="shop", job="cart", instance="c"}
+        values: 0x10
+      - series: gossip_members{gossip_cluster="shop", status="alive", job="cart", instance="c"}
+        values: 4 4 4 4 4 5 4 4 4 4 3
+      - series: gossip_start_time_seconds{gossip_cluster="shop", job="cart", instance="d"}
+        values: 1004x5
+      - series: gossip_isolated{gossip_cluster="shop", job="cart", instance="d"}
+        values: 0x5
+      - series: gossip_members{gossip_cluster="shop", status="alive", job="cart", instance="d"}
+        values: 4 4 4 4 4 5
+      - series: gossip_start_time_seconds{gossip_cluster="shop", job="cart", instance="e"}
+        values: _x5 1005x4
+      - series: gossip_isolated{gossip_cluster="shop", job="cart", instance="e"}
+        values: _x5 0x4
+      - series: gossip_members{gossip_cluster="shop", status="alive", job="cart", instance="e"}
+        values: _x5 5 4 4 4 4
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[30m])
+        eval_time: 30m
+        exp_samples: []
+
+  - name: both halves of a split cluster are named
+    interval: 15s
+    input_series:
+      - series: gossip_start_time_seconds{gossip_cluster="shop", job="cart", instance="a"}
+        values: 1001x40
+      - series: gossip_isolated{gossip_cluster="shop", job="cart", instance="a"}
+        values: 0x40
+      - series: gossip_members{gossip_cluster="shop", status="alive", job="cart", instance="a"}
+        values: 2x19 1x20
+      - series: gossip_start_time_seconds{gossip_cluster="shop", job="cart", instance="b"}
+        values: 1002x40
+      - series: gossip_isolated{gossip_cluster="shop", job="cart", instance="b"}
+        values: 0x40
+      - series: gossip_members{gossip_cluster="shop", status="alive", job="cart", instance="b"}
+        values: 2x19 1x20
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 7m30s
+        exp_samples:
+          - { labels: '{alertname="GossipMembersMissing"}', value: 2 }
+
+  - name: the last pushed sample of a killed process causes no alert
+    interval: 1m
+    input_series:
+      - series: gossip_problems{gossip_cluster="shop", kind="last_resort", job="cart", instance="a"}
+        values: 0x5 1
+      - series: gossip_problems{gossip_cluster="shop", kind="not_joined", job="cart", instance="a"}
+        values: 0x5 1
+      - series: gossip_service_problems{gossip_cluster="shop", kind="last_resort", gossip_service="stock", job="cart", instance="a"}
+        values: 0x5 1
+      - series: gossip_diagnosis{gossip_cluster="shop", kind="no_instance", gossip_service="stock", job="cart", instance="a"}
+        values: 0x5 1
+      - series: gossip_isolated{gossip_cluster="shop", job="cart", instance="a"}
+        values: 0x5 1
+      - series: gossip_stalled{gossip_cluster="shop", job="cart", instance="a"}
+        values: 0x5 1
+      - series: gossip_advertised_address_unreachable{gossip_cluster="shop", job="cart", instance="a"}
+        values: 0x5 1
+      - series: gossip_encryption{gossip_cluster="shop", status="unprotected", job="cart", instance="a"}
+        values: 0x5 1
+      - series: gossip_unreachable_instances{gossip_cluster="shop", job="cart", instance="a"}
+        values: 0x5 1x11
+      - series: gossip_outlier_instances{gossip_cluster="shop", gossip_service="stock", reason="slow", job="cart", instance="a"}
+        values: 0x5 1x5
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[30m])
+        eval_time: 30m
+        exp_samples: []
+
+  - name: the alerts of a killed process that pushed its metrics end soon
+    interval: 1m
+    input_series:
+      - series: gossip_outage_seconds{gossip_cluster="shop", gossip_service="stock", job="cart", instance="a"}
+        values: 0+60x5
+      - series: gossip_callable_instances{gossip_cluster="shop", gossip_service="stock", job="cart", instance="a"}
+        values: 0x5
+      - series: gossip_client_list_age_seconds{gossip_cluster="shop", job="cart", instance="a"}
+        values: 0+60x5
+      - series: gossip_unresponsive_instances{gossip_cluster="shop", gossip_service="stock", address="10.0.0.9:8080", kind="timeout", job="cart", instance="a"}
+        values: 1x5
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - { labels: '{alertname="GossipServiceDown"}', value: 1 }
+          - { labels: '{alertname="GossipClientListOld"}', value: 1 }
+          - { labels: '{alertname="GossipInstanceUnresponsive"}', value: 1 }
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 6m30s
+        exp_samples: []

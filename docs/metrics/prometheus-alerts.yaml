@@ -3,27 +3,39 @@
 # Clusters in different Kubernetes namespaces may have the same name, so the rules also group by the label "namespace".
 # Outside Kubernetes there is no such label, and the rules work without it.
 # A node without Spring, such as an agent, has no label "gossip_application", so the texts name its job instead.
+#
+# The rules need a sample at least once a minute. If metrics are pushed, Prometheus keeps the last sample of a stopped process
+# for five minutes. "and last_over_time(...[75s])" drops it earlier, and the "for" of such a rule is longer, so that it cannot fire an alert.
 groups:
   # These rules work with the starter alone.
   - name: gossip-discovery
     rules:
-      # This rule reads the same list of problems as the log and the health details. The second group has better rules for calls_fail.
-      - alert: GossipProblem
-        expr: count by (gossip_cluster, namespace, kind) (gossip_problems{kind!="calls_fail"} > 0)
-        for: 1m
+      # The threshold lets the only instance of a service be replaced, and still alerts within two minutes.
+      # The second part keeps the alert between calls that are up to ten minutes apart.
+      - alert: GossipServiceDown
+        expr: |
+          max by (gossip_cluster, namespace, gossip_service) (gossip_outage_seconds >= 85 and last_over_time(gossip_outage_seconds[75s]))
+            or
+          (max by (gossip_cluster, namespace, gossip_service) (max_over_time(gossip_outage_seconds[10m])) >= 85
+            and on (gossip_cluster, namespace, gossip_service) ALERTS{alertname="GossipServiceDown", alertstate="firing"}
+            and on (gossip_cluster, namespace, gossip_service) (gossip_callable_instances == 0 and last_over_time(gossip_callable_instances[75s])))
         labels:
-          severity: warning
+          severity: critical
         annotations:
-          summary: "The cluster {{ $labels.gossip_cluster }} has the problem {{ $labels.kind }}"
-          description: "{{ $value }} applications report it. Their cluster page and their health details say where. Look up the kind in docs/reference/monitoring.md."
+          summary: "Calls to {{ $labels.gossip_service }} keep finding no instance"
+          description: "The page of any member of the cluster {{ $labels.gossip_cluster }} says what has happened to its instances. If it was stopped, look at the log of its successor."
 
       # The diagnosis forgets a crash after 15 minutes. The second part keeps the alert while callers still lack the service.
       - alert: GossipDiagnosis
         expr: |
-          max by (gossip_cluster, namespace, kind, gossip_service) (gossip_diagnosis) > 0
-            or
-          (max by (gossip_cluster, namespace, kind, gossip_service) (ALERTS{alertname="GossipDiagnosis", alertstate="firing", kind="no_instance"})
-            and on (gossip_cluster, namespace, gossip_service) gossip_callable_instances == 0)
+          (
+            max by (gossip_cluster, namespace, kind, reason, gossip_service) (gossip_diagnosis > 0 and last_over_time(gossip_diagnosis[75s]))
+              or
+            (max by (gossip_cluster, namespace, kind, gossip_service) (ALERTS{alertname="GossipDiagnosis", alertstate="firing", kind="no_instance"})
+              and on (gossip_cluster, namespace, gossip_service) (gossip_callable_instances == 0 and last_over_time(gossip_callable_instances[75s])))
+          )
+            unless on (gossip_cluster, namespace, kind, gossip_service)
+          label_replace(ALERTS{alertname="GossipServiceDown", alertstate="firing"}, "kind", "no_instance", "", "")
         for: 2m
         labels:
           severity: '{{ if eq $labels.kind "no_instance" }}critical{{ else }}warning{{ end }}'
@@ -31,13 +43,43 @@ groups:
           summary: >-
             {{ or $labels.gossip_service "The cluster" }}
             {{ if eq $labels.kind "start_fails" }}fails to start or to become ready
-            {{- else if eq $labels.kind "instances_lost" }}has lost instances or keeps crashing
             {{- else if eq $labels.kind "no_instance" }}has no healthy instance
+            {{- else if eq $labels.kind "views_differ" }}has members that disagree about its instances
+            {{- else if eq $labels.reason "unhealthy" }}has an instance whose health check fails
+            {{- else if eq $labels.reason "no_reply" }}has an instance that does not reply
+            {{- else if eq $labels.reason "crashed" }}has an instance that has crashed and was not replaced
+            {{- else if eq $labels.reason "crash_loop" }}keeps crashing
+            {{- else if eq $labels.kind "instances_lost" }}has an instance that is unhealthy, does not reply or has crashed
             {{- else }}has the problem {{ $labels.kind }}{{ end }}
           description: "The page of any member of the cluster {{ $labels.gossip_cluster }} has the details. If you removed a crashed service on purpose, restart its callers."
 
+      # This rule reads the same list of problems as the log and the health details, and names the service or the application if it can.
+      # GossipInstanceUnresponsive says more about instance_unreachable, and the second group about calls_fail.
+      - alert: GossipProblem
+        expr: |
+          count by (gossip_cluster, namespace, kind, gossip_service) (gossip_service_problems > 0 and last_over_time(gossip_service_problems[75s]))
+            or
+          count by (gossip_cluster, namespace, kind, gossip_application) (gossip_problems{kind=~"not_joined|seeds_lost"} > 0 and last_over_time(gossip_problems[75s]))
+            or on (gossip_cluster, namespace, kind)
+          count by (gossip_cluster, namespace, kind) (gossip_problems{kind!="calls_fail"} > 0 and last_over_time(gossip_problems[75s]))
+            unless on (gossip_cluster, namespace, kind)
+          label_replace(gossip_unresponsive_instances > 0, "kind", "instance_unreachable", "", "")
+        for: 90s
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ if and $labels.gossip_service (eq $labels.kind "last_resort") }}No instance of {{ $labels.gossip_service }} is confirmed to be running
+            {{- else if $labels.gossip_service }}Calls to {{ $labels.gossip_service }} have the problem {{ $labels.kind }}
+            {{- else if $labels.gossip_application }}{{ $labels.gossip_application }} has the problem {{ $labels.kind }}
+            {{- else }}The cluster {{ $labels.gossip_cluster }} has the problem {{ $labels.kind }}{{ end }}
+          description: "The cluster page and the health details of the applications that report it say more. Look up the kind in docs/reference/monitoring.md."
+
       - alert: GossipInstanceUnresponsive
-        expr: max by (gossip_cluster, namespace, gossip_application, instance, gossip_service, address, kind) (gossip_unresponsive_instances) > 0
+        expr: |
+          max by (gossip_cluster, namespace, gossip_application, instance, gossip_service, address, kind) (
+            gossip_unresponsive_instances > 0 and last_over_time(gossip_unresponsive_instances[75s])
+          )
         labels:
           severity: warning
         annotations:
@@ -49,12 +91,19 @@ groups:
             {{ $labels.gossip_service }} at {{ $labels.address }}
           description: "The caller passes over that instance if others can take its calls. Look up instance_unreachable in docs/reference/monitoring.md."
 
+      # Only the nodes that have run for two minutes and still report count, each of them once, by its start time.
       - alert: GossipMembersMissing
         expr: |
-          sum by (gossip_cluster, namespace, gossip_application, job, instance) (gossip_members{status=~"alive|suspect"})
+          max by (gossip_cluster, namespace, gossip_application, job, instance) (
+            sum without (status) (max_over_time(gossip_members{status=~"alive|suspect"}[2m]))
+              and
+            last_over_time(gossip_start_time_seconds[75s]) == gossip_start_time_seconds offset 2m > 0
+          )
             < on (gossip_cluster, namespace) group_left
-          count by (gossip_cluster, namespace) (gossip_isolated)
-        for: 2m
+          count by (gossip_cluster, namespace) (
+            count_values by (gossip_cluster, namespace) ("node", last_over_time(gossip_start_time_seconds[75s]) == gossip_start_time_seconds offset 2m > 0)
+          )
+        for: 30s
         labels:
           severity: warning
         annotations:
@@ -62,8 +111,8 @@ groups:
           description: "It knows {{ $value }} of the running members, and does not call the others. Check its seeds and the firewall."
 
       - alert: GossipNodeIsolated
-        expr: gossip_isolated == 1
-        for: 1m
+        expr: gossip_isolated == 1 and last_over_time(gossip_isolated[75s])
+        for: 90s
         labels:
           severity: warning
         annotations:
@@ -71,7 +120,7 @@ groups:
           description: "It keeps the instances that it knows for 5 minutes. Check the network of its machine."
 
       - alert: GossipClientListOld
-        expr: gossip_client_list_age_seconds > 120
+        expr: gossip_client_list_age_seconds > 120 and last_over_time(gossip_client_list_age_seconds[75s])
         labels:
           severity: warning
         annotations:
@@ -79,8 +128,8 @@ groups:
           description: "This client keeps calling the instances that it knew. Its health details say why no seed answers."
 
       - alert: GossipNodeStalled
-        expr: gossip_stalled == 1
-        for: 1m
+        expr: gossip_stalled == 1 and last_over_time(gossip_stalled[75s])
+        for: 90s
         labels:
           severity: critical
         annotations:
@@ -88,8 +137,8 @@ groups:
           description: "It learns of no changes, and gets no calls. Its log says why. Look at its heap and its CPU, or restart it."
 
       - alert: GossipNodeUnreached
-        expr: gossip_advertised_address_unreachable == 1
-        for: 1m
+        expr: gossip_advertised_address_unreachable == 1 and last_over_time(gossip_advertised_address_unreachable[75s])
+        for: 90s
         labels:
           severity: warning
         annotations:
@@ -97,8 +146,8 @@ groups:
           description: "They consider it dead. Check gossip.discovery.advertise.address, and open its port for UDP and TCP."
 
       - alert: GossipNodeUnprotected
-        expr: gossip_encryption{status="unprotected"} == 1
-        for: 1m
+        expr: gossip_encryption{status="unprotected"} == 1 and last_over_time(gossip_encryption[75s])
+        for: 90s
         labels:
           severity: warning
         annotations:
@@ -136,7 +185,7 @@ groups:
   # These rules need the calls module in the callers, with gossip.discovery.load-balancer.enabled=true. Otherwise, they never fire.
   - name: gossip-discovery-calls
     rules:
-      # The first two rules add up the instances of the calling application. They need a scrape at least once a minute.
+      # The first two rules add up the instances of the calling application.
       # The minimum of failed calls is low, because an open circuit breaker may admit only three calls a minute.
       - alert: GossipCallsFail
         expr: |
@@ -169,17 +218,17 @@ groups:
       - alert: GossipInstanceOutlier
         expr: |
           count by (gossip_cluster, namespace, gossip_service) (
-            sum without (reason) (avg_over_time(gossip_outlier_instances[10m])) > 0.8
+            sum without (reason) (avg_over_time(gossip_outlier_instances[10m]) and last_over_time(gossip_outlier_instances[75s])) > 0.8
           )
         for: 5m
         labels:
           severity: warning
         annotations:
           summary: "An instance of {{ $labels.gossip_service }} fails or is slow"
-          description: "{{ $value }} applications send it fewer calls. Their log and their cluster page name it. Fix or restart it."
+          description: "Callers send it fewer calls. Their log and their cluster page name it. Fix or restart it."
 
       - alert: GossipInstanceUnreachable
-        expr: gossip_unreachable_instances > 0
+        expr: gossip_unreachable_instances > 0 and last_over_time(gossip_unreachable_instances[75s])
         for: 15m
         labels:
           severity: warning

@@ -180,7 +180,8 @@ export type HistoryEntryKind =
     | 'AGREED'
     | 'ISOLATED'
     | 'RECONNECTED'
-    | 'PAUSED';
+    | 'PAUSED'
+    | 'OUTAGE';
 
 export interface InstanceDescriptor {
     id: string;
@@ -322,7 +323,8 @@ export type ProblemKind =
     | 'FALLBACK_UNREACHABLE'
     | 'SEEDS_LOST'
     | 'KEY_REJECTED'
-    | 'INDICATORS_FAIL';
+    | 'INDICATORS_FAIL'
+    | 'PEER_REJECTED';
 
 export interface RejectedSender {
     from: string;

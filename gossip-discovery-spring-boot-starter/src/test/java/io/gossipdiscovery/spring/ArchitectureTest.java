@@ -65,7 +65,7 @@ class ArchitectureTest {
             "InitialViewWaiter JoinGateInputs ConfigServerLookup", // wait for its cluster
             "GossipDiscoveryClient ApplicationRouting ChangePublisher HeartbeatThrottle", // read its catalog
             "CalledService Balancers AnswerReporter ClientExceptions CallingNode", // connect it to load balancers
-            "GossipHealthIndicator GossipMeters DiagnosisGauge NodeMonitoredInstances", // monitor it
+            "GossipHealthIndicator GossipMeters AlarmMeters ClientOutages NodeMonitoredInstances", // monitor it
             "ClusterReporter ClusterDescriber ServiceDescriber RoutingDecisions", // answer the endpoint
             "ClusterDescriptor SelfDescriptor ServiceDescriptor ExplanationDescriptor"); // shape its JSON
 

@@ -12,6 +12,9 @@ public final class MetadataKeys {
     /** The path below which Actuator's endpoints lie. */
     public static final String MANAGEMENT_PATH = "management.context-path";
 
+    /** Followed by the id of an endpoint, its path below {@link #MANAGEMENT_PATH} if that is not its id. */
+    public static final String MANAGEMENT_PATH_MAPPING = "management.path-mapping.";
+
     /** Either {@code http} or {@code https}. It may differ from the scheme of the instance. */
     public static final String MANAGEMENT_SCHEME = "management.scheme";
 

@@ -8,6 +8,7 @@ import io.gossipdiscovery.internal.report.problems.MissingServiceTracker;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
@@ -43,6 +44,19 @@ public final class Callers {
     /** Returns a live view of the callers. */
     public List<Caller> list() {
         return Collections.unmodifiableList(driver.callers());
+    }
+
+    /** Returns the services that have been called recently, except for those whose calls go to another registry or the fallback. */
+    List<String> calledThroughGossip(Instant now, long nowNanos) {
+        List<String> elsewhere = missingServices.list(now).stream()
+                .filter(it -> it.found() != MissingServiceTracker.Found.NOWHERE)
+                .map(MissingServiceTracker.Tries::service)
+                .toList();
+        return list().stream()
+                .filter(it -> it.isActive(nowNanos))
+                .map(Caller::service)
+                .filter(it -> elsewhere.stream().noneMatch(it::equalsIgnoreCase))
+                .toList();
     }
 
     /** Tells the node that a caller has asked for a port check. */

@@ -58,6 +58,13 @@ public final class GossipActuatorAutoConfiguration {
                 node, registry.getIfAvailable(), routing, Optional.ofNullable(balancers.getIfAvailable())));
     }
 
+    @Bean("gossip.targetsWebExtension")
+    @ConditionalOnMissingBean
+    @ConditionalOnBean(GossipEndpoint.class)
+    TargetsWebExtension gossipTargetsWebExtension(GossipEndpoint endpoint) {
+        return new TargetsWebExtension(endpoint);
+    }
+
     @Bean("gossip.openEndpointWarning")
     @ConditionalOnMissingBean
     OpenEndpointWarning gossipOpenEndpointWarning(NodeLifecycle node, ApplicationContext context) {

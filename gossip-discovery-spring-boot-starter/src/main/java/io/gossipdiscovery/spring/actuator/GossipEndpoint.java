@@ -51,7 +51,7 @@ public final class GossipEndpoint implements AopInfrastructureBean {
         return reporter.report(version, Boolean.TRUE.equals(settings), Boolean.TRUE.equals(diagnosis));
     }
 
-    /** Serves {@code targets}, which lists the instances for Prometheus. */
+    /** Serves {@code targets}, which lists the instances for Prometheus. Until the node has joined, it returns null, and HTTP gets 503. */
     @ReadOperation
     public @Nullable List<Map<String, Object>> list(@Selector String kind) {
         return kind.equals("targets") ? reporter.prometheusTargets() : null;

@@ -4,6 +4,7 @@ import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
 import io.gossipdiscovery.spring.internal.loadbalancer.AnswerReporter;
 import io.gossipdiscovery.spring.internal.loadbalancer.Balancers;
 import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
+import io.gossipdiscovery.spring.internal.loadbalancer.ClientOutages;
 import io.gossipdiscovery.spring.internal.loadbalancer.LoadBalancerDefaults;
 import io.gossipdiscovery.spring.internal.loadbalancer.OnServiceNameCondition;
 import io.gossipdiscovery.spring.internal.loadbalancer.RoundRobinPostProcessor;
@@ -82,6 +83,12 @@ public final class GossipCalledServiceConfiguration {
         InitializingBean gossipCalledServiceMeters(
                 Environment environment, GossipMeters meters, MeterRegistry registry, DiscoveryClient client) {
             return () -> meters.bindCallable(serviceOf(environment), client, List::size, registry);
+        }
+
+        @Bean("gossip.clientCalls")
+        @ConditionalOnBean({GossipMeters.class, ClientNode.class})
+        ClientOutages.Calls gossipClientCalls(Environment environment, GossipMeters meters) {
+            return meters.clientOutages().of(serviceOf(environment));
         }
     }
 

@@ -62,8 +62,8 @@ public final class GossipServiceRegistryConfiguration {
 
     @Bean("gossip.failedStart")
     @ConditionalOnMissingBean
-    FailedStart gossipFailedStart(ApplicationContext context, NodeLifecycle node) {
-        return new FailedStart(context, node);
+    FailedStart gossipFailedStart(NodeLifecycle node) {
+        return new FailedStart(node);
     }
 
     @Bean("gossip.ownInstance")

@@ -27,6 +27,7 @@ class LazyInitializationTest {
             "gossipDiscoveryClient",
             "gossipHealthIndicator",
             "gossip.endpoint",
+            "gossip.targetsWebExtension",
             "gossip.failedStart",
             "gossip.propertiesRefreshListener",
             "gossipReactiveDiscoveryClient",

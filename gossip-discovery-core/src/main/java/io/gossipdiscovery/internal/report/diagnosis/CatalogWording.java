@@ -2,7 +2,6 @@ package io.gossipdiscovery.internal.report.diagnosis;
 
 import static io.gossipdiscovery.internal.report.Sentences.names;
 import static io.gossipdiscovery.model.ProblemKind.INSTANCES_LOST;
-import static io.gossipdiscovery.model.ProblemKind.KEY_REJECTED;
 import static io.gossipdiscovery.model.ProblemKind.MISSING_SERVICE;
 import static io.gossipdiscovery.model.ProblemKind.NODE_IMPAIRED;
 import static io.gossipdiscovery.model.ProblemKind.NO_INSTANCE;
@@ -13,9 +12,7 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.report.Sentences;
 import io.gossipdiscovery.internal.report.diagnosis.Diagnoser.Loss;
-import io.gossipdiscovery.internal.report.history.NodeActivity.RejectedSender;
 import io.gossipdiscovery.internal.report.history.TerminatedInstance;
-import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
 import java.time.Duration;
 import java.time.Instant;
@@ -118,15 +115,6 @@ final class CatalogWording {
         return (instance.service() + " " + instance.version()).strip();
     }
 
-    static Problem wrongKey(List<RejectedSender> senders) {
-        String summary = "A program at %s keeps sending packets with a wrong key or none."
-                .formatted(names(senders.stream().map(RejectedSender::from).sorted()));
-        String detail =
-                "It cannot join. If it is one of your applications, correct its key. The sender is not authenticated.";
-        return new Problem(KEY_REJECTED, senders.get(0).from(), false, summary, detail);
-    }
-
-    /** Without a refused connection, only the member's silence is known, and not its death. */
     static String fate(TerminatedInstance it) {
         if (it.isFailedStart()) {
             return "failed to start";
@@ -135,15 +123,20 @@ final class CatalogWording {
             case LEFT -> "was stopped";
             case DEREGISTERED -> "was deregistered";
             case UNKNOWN -> "has gone";
-            case REPLACED -> "has crashed";
-            case DIED -> it.evidence() == FailureEvidence.CONNECTION_REFUSED ? "has crashed" : "does not reply";
+            case REPLACED, DIED -> it.hasCertainlyEnded() ? "has crashed" : "does not reply";
         };
     }
 
-    static Problem crashLoop(String service, int crashes, Duration within) {
+    static Problem crashLoop(String service, int crashes, Duration within, boolean isCritical) {
         String detail =
                 "It has crashed %d times in a row in the last %d minutes.".formatted(crashes, within.toMinutes());
-        return new Problem(INSTANCES_LOST, service, false, service + " keeps crashing.", detail);
+        String effect = isCritical ? " Most of the time, it has had no instance." : "";
+        return new Problem(INSTANCES_LOST, service, isCritical, service + " keeps crashing.", detail + effect);
+    }
+
+    static Problem repeatedOutages(String service, int outages, boolean isCritical) {
+        String detail = "Calls have found no instance of it %d times, with short breaks in between.".formatted(outages);
+        return new Problem(INSTANCES_LOST, service, isCritical, service + " keeps losing its last instance.", detail);
     }
 
     static Problem lost(String service, List<Loss> lost, List<CatalogEntry> called, boolean isCritical) {

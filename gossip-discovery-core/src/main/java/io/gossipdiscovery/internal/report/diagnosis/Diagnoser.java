@@ -10,9 +10,11 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.catalog.Router;
+import io.gossipdiscovery.internal.report.diagnosis.Alarm.Reason;
 import io.gossipdiscovery.internal.report.history.Explanation.Status;
-import io.gossipdiscovery.internal.report.history.NodeActivity.RejectedSender;
 import io.gossipdiscovery.internal.report.history.Observations;
+import io.gossipdiscovery.internal.report.history.Outage;
+import io.gossipdiscovery.internal.report.history.OutageTracker;
 import io.gossipdiscovery.internal.report.history.TerminatedInstance;
 import io.gossipdiscovery.internal.report.history.TerminatedInstance.Cause;
 import io.gossipdiscovery.internal.report.problems.CatalogProblems;
@@ -72,13 +74,11 @@ public final class Diagnoser {
      */
     private static final int CRASH_LOOP = 3;
 
+    /** Fewer crashes are enough if each has left the service without an instance. */
+    private static final int CRASH_LOOP_WITH_OUTAGES = 2;
+
     /** An instance that has been starting for longer than this is unlikely to become ready. */
     private static final Duration LONG_START = Duration.ofMinutes(5);
-
-    /** A wrong key is reported if packets have arrived for this long, and until none has for as long. */
-    private static final Duration LONG_REJECTION = Duration.ofSeconds(20);
-
-    private static final Set<String> WRONG_KEY = Set.of("UNKNOWN_KEY", "NOT_ENCRYPTED");
 
     private static final Set<InstanceState> PLANNED = Set.of(InstanceState.STARTING, InstanceState.OUT_OF_SERVICE);
 
@@ -95,9 +95,13 @@ public final class Diagnoser {
      *
      * @param what the end of a sentence about it
      */
-    record Loss(Instance instance, String what, @Nullable Instant since) {}
+    record Loss(
+            Instance instance,
+            Reason reason,
+            String what,
+            @Nullable Instant since) {}
 
-    private Diagnoser(List<Member> members, Catalog catalog, Observations seen) {
+    Diagnoser(List<Member> members, Catalog catalog, Observations seen) {
         this.members = members;
         this.catalog = catalog;
         this.seen = seen;
@@ -130,27 +134,12 @@ public final class Diagnoser {
                 .thisNode(failure, isUnreached)
                 .or(() -> Optional.ofNullable(ofSeeds))
                 .ifPresent(all::add);
-        all.addAll(diagnoser.ofCatalog(false));
+        all.addAll(diagnoser.ofCatalog());
         diagnoser.disagreement().ifPresent(all::add);
-        if (ofSeeds == null || !ofSeeds.affectsCalls()) { // otherwise, this node is the one with the wrong key
-            diagnoser.wrongKey().ifPresent(all::add);
+        if (ofSeeds == null || !ofSeeds.affectsCalls()) { // otherwise, this node is the one with the wrong settings
+            RejectedPeers.of(seen).forEach(all::add);
         }
         return all.stream().sorted(ORDER).toList();
-    }
-
-    /**
-     * Returns the problems that should reach whoever is on call, except for those in a node's own list. No request, no
-     * stranger and no deliberate stop can cause one of them. An isolated node has none, because its view is unreliable.
-     */
-    public static List<Problem> alarms(List<Member> members, Catalog catalog, Observations seen) {
-        if (seen.isolatedSince() != null) {
-            return List.of();
-        }
-        Diagnoser diagnoser = new Diagnoser(members, catalog, seen);
-        return Stream.concat(diagnoser.ofCatalog(true).stream(), diagnoser.disagreement().stream())
-                .filter(it -> !it.kind().isMonitored() && (it.kind() != ProblemKind.NO_INSTANCE || it.affectsCalls()))
-                .sorted(ORDER)
-                .toList();
     }
 
     /** Tells an outage from a note, such as one about an unknown name, or about a crash that other instances absorb. */
@@ -175,7 +164,11 @@ public final class Diagnoser {
         return members.get(0).id().address().toString();
     }
 
-    private List<Problem> ofCatalog(boolean isForAlerts) {
+    Set<String> services() {
+        return services;
+    }
+
+    private List<Problem> ofCatalog() {
         Map<String, Problem> unavailable = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         List<Problem> all = new ArrayList<>();
         for (Problem it : CatalogProblems.of(catalog, members)) {
@@ -192,24 +185,26 @@ public final class Diagnoser {
         }
         zones(losses).forEach(all::add);
         losses.forEach((service, lost) -> {
-            failingStart(service, isForAlerts).or(() -> longStart(service)).ifPresent(all::add);
-            crashLoop(service).ifPresent(all::add);
-            if (!lost.isEmpty() && !unavailable.containsKey(service)) {
+            failingStart(service, 1).or(() -> longStart(service)).ifPresent(all::add);
+            crashLoop(service).or(() -> repeatedOutages(service)).ifPresent(all::add);
+            if (!lost.isEmpty() && hasInstancesLeft(service)) {
                 all.add(lost(service, lost));
             }
         });
-        if (!isForAlerts) {
-            addMissing(unavailable);
-        }
-        all.addAll(unavailable.values());
+        addMissing(unavailable);
+        unavailable
+                .values()
+                .forEach(it -> all.add(it.kind() == ProblemKind.NO_INSTANCE ? RejectedPeers.addTo(it, seen) : it));
         return all;
     }
 
-    /**
-     * Says who calls the services of which the members' load balancers find no instance. A service that is known but
-     * unavailable keeps its own entry, which becomes critical.
-     */
-    private void addMissing(Map<String, Problem> unavailable) {
+    /** If none is left, the entry about the whole service tells the loss. */
+    boolean hasInstancesLeft(String service) {
+        return OutageTracker.isAvailable(catalog, service) && !CatalogProblems.hasOnlyLastResorts(catalog, service);
+    }
+
+    /** Returns the applications whose load balancers find no instance, by the name that they call. */
+    Map<String, List<String>> callersOfMissing() {
         record Miss(String caller, String service) {}
         Stream<Miss> misses = members.stream()
                 .filter(it -> it.status().isLive())
@@ -217,9 +212,20 @@ public final class Diagnoser {
                         .filter(it -> it.kind() == ProblemKind.MISSING_SERVICE)
                         .map(it -> new Miss(
                                 member.firstInstance().map(Instance::service).orElse(member.name()), it.detail())));
-        byName(misses, Miss::service).forEach((service, all) -> {
-            List<String> callers =
-                    List.copyOf(byName(all.stream(), Miss::caller).keySet());
+        Map<String, List<String>> callers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        byName(misses, Miss::service)
+                .forEach((service, all) -> callers.put(
+                        service, List.copyOf(byName(all.stream(), Miss::caller).keySet())));
+        return callers;
+    }
+
+    /** Says who calls the missing services. A service that is known but unavailable keeps its own entry, which becomes critical. */
+    private void addMissing(Map<String, Problem> unavailable) {
+        callersOfMissing().forEach((service, callers) -> {
+            // An outage is remembered for longer than the instances that have ended.
+            if (!services.contains(service) && outageOf(service).isPresent()) {
+                unavailable(service).ifPresent(it -> unavailable.put(service, it));
+            }
             if (unavailable.containsKey(service)) {
                 unavailable.compute(
                         service, (name, it) -> CatalogWording.withCallers(Objects.requireNonNull(it), callers));
@@ -229,20 +235,21 @@ public final class Diagnoser {
         });
     }
 
+    /** Returns the latest outage of a service, unless the service has long been back. */
+    private Optional<Outage> outageOf(String service) {
+        return Optional.ofNullable(seen.outages().get(service.toLowerCase(Locale.ROOT)))
+                .filter(it -> !it.isOver(seen.now()));
+    }
+
     private @Nullable Instant unhealthySince(String service) {
         return seen.unhealthySince().get(service.toLowerCase(Locale.ROOT));
     }
 
     /** Returns a problem if a service has no instance to call, or only silent ones. */
-    private Optional<Problem> unavailable(String service) {
-        List<CatalogEntry> entries = catalog.all(service);
-        if (isHealthy(entries)) {
-            return Optional.empty();
-        }
-        return router.select(catalog, service).entries().stream()
-                        .allMatch(it -> it.state() == InstanceState.UNREACHABLE)
-                ? Optional.of(noInstance(service, entries).about(service, unhealthySince(service)))
-                : Optional.empty();
+    Optional<Problem> unavailable(String service) {
+        return OutageTracker.isAvailable(catalog, service)
+                ? Optional.empty()
+                : Optional.of(noInstance(service, catalog.all(service)).about(service, unhealthySince(service)));
     }
 
     /** A planned stop or start is no alarm in itself. It becomes one if counted calls fail. */
@@ -261,7 +268,7 @@ public final class Diagnoser {
         return time.plus(RECENT).isAfter(seen.now());
     }
 
-    private List<Loss> lossesOf(String service) {
+    List<Loss> lossesOf(String service) {
         List<CatalogEntry> entries = catalog.all(service);
         List<Loss> lost = new ArrayList<>();
         for (CatalogEntry it : entries) {
@@ -270,15 +277,19 @@ public final class Diagnoser {
             if (it.state() == InstanceState.DOWN) {
                 lost.add(new Loss(
                         it.instance(),
+                        Reason.UNHEALTHY,
                         CatalogWording.unhealthy(failingIndicators(List.of(it))),
                         status.instances().get(it.instance().key())));
             } else if (it.state().mayHaveStopped()
                     && (!it.isRegistered()
                             || since != null && since.plus(LONG_SILENCE).isBefore(seen.now()))) {
-                lost.add(new Loss(it.instance(), "does not reply to gossip", since));
+                lost.add(new Loss(it.instance(), Reason.NO_REPLY, "does not reply to gossip", since));
             }
         }
-        unreplacedCrashes(service).forEach(it -> lost.add(new Loss(it.instance(), CatalogWording.fate(it), it.at())));
+        for (TerminatedInstance it : unreplacedCrashes(service)) {
+            Reason reason = it.hasCertainlyEnded() ? Reason.CRASHED : Reason.NO_REPLY;
+            lost.add(new Loss(it.instance(), reason, CatalogWording.fate(it), it.at()));
+        }
         return lost;
     }
 
@@ -309,7 +320,7 @@ public final class Diagnoser {
      * Returns a problem if the replacements of a crashed instance keep crashing, wherever they
      * start.
      */
-    private Optional<Problem> crashLoop(String service) {
+    Optional<Problem> crashLoop(String service) {
         List<Instant> times = new ArrayList<>();
         TerminatedInstance last = null;
         for (TerminatedInstance it : seen.crashes()) {
@@ -325,28 +336,48 @@ public final class Diagnoser {
                 last = it;
             }
         }
-        if (times.size() < CRASH_LOOP) {
+        // The crash is dated by its evidence, which is a little older than the outage.
+        Optional<Outage> series = outageOf(service)
+                .filter(it -> it.count() >= CRASH_LOOP_WITH_OUTAGES
+                        && times.stream()
+                                        .filter(it.earlier().began().minus(LONG_SILENCE)::isBefore)
+                                        .count()
+                                >= CRASH_LOOP_WITH_OUTAGES);
+        if (times.size() < CRASH_LOOP && series.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                CatalogWording.crashLoop(service, times.size(), RECENT).about(service, times.get(0)));
+        boolean isCritical = series.filter(it -> it.isMostlyDown(seen.now())).isPresent();
+        return Optional.of(CatalogWording.crashLoop(service, times.size(), RECENT, isCritical)
+                .about(service, times.get(0)));
     }
 
-    /** Returns a problem if instances of the service have recently ended before they were ready. */
-    private Optional<Problem> failingStart(String service, boolean isForAlerts) {
+    /** Returns a problem if calls keep finding no instance, as when a platform keeps restarting the only one in an orderly way. */
+    private Optional<Problem> repeatedOutages(String service) {
+        return outageOf(service)
+                .filter(it -> it.missed() >= CRASH_LOOP)
+                .map(it -> CatalogWording.repeatedOutages(service, it.missed(), it.isMostlyDown(seen.now()))
+                        .about(service, it.earlier().began()));
+    }
+
+    /** Returns whether the latest outages of a service are one fault, rather than a rollout and its rollback. */
+    boolean keepsFailing(String service) {
+        return outageOf(service).isPresent()
+                && crashLoop(service).or(() -> repeatedOutages(service)).isPresent();
+    }
+
+    /** Returns a problem if at least this many instances of the service have recently ended before they were ready. */
+    Optional<Problem> failingStart(String service, int needed) {
         boolean hasHealthy = isHealthy(catalog.all(service));
         List<TerminatedInstance> failed = seen.crashes().stream()
                 .filter(it ->
                         it.isFailedStart() && it.instance().service().equalsIgnoreCase(service) && isRecent(it.at()))
                 .toList();
-        // One failed start beside healthy instances raises no alert, because a scale-in may have killed the process.
-        int needed = isForAlerts && hasHealthy ? 2 : 1;
         return failed.size() < needed
                 ? Optional.empty()
                 : Optional.of(CatalogWording.failingStart(service, failed, RECENT, !hasHealthy));
     }
 
-    private Optional<Problem> longStart(String service) {
+    Optional<Problem> longStart(String service) {
         List<CatalogEntry> entries = catalog.all(service);
         return entries.stream()
                 .filter(it -> it.isRegistered() && it.state() == InstanceState.STARTING)
@@ -369,15 +400,6 @@ public final class Diagnoser {
                 .flatMap(it -> indicators.getOrDefault(it.node(), List.of()).stream())
                 .distinct()
                 .toList();
-    }
-
-    private Optional<Problem> wrongKey() {
-        List<RejectedSender> senders = seen.rejections().stream()
-                .filter(it -> WRONG_KEY.contains(it.reason()))
-                .filter(it -> it.since().plus(LONG_REJECTION).isBefore(it.last()))
-                .filter(it -> it.last().plus(LONG_REJECTION).isAfter(seen.now()))
-                .toList();
-        return senders.isEmpty() ? Optional.empty() : Optional.of(CatalogWording.wrongKey(senders));
     }
 
     private Problem lost(String service, List<Loss> lost) {
@@ -432,7 +454,7 @@ public final class Diagnoser {
         return instance.metadata().getOrDefault(NodeMetadata.ZONE, "");
     }
 
-    private Optional<Problem> disagreement() {
+    Optional<Problem> disagreement() {
         Instant limit = seen.now().minus(LONG_DISAGREEMENT);
         List<String> names = members.stream()
                 .filter(it -> it.status().isLive())

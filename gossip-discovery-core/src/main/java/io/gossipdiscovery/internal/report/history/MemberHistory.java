@@ -130,11 +130,18 @@ final class MemberHistory {
         if (known != null && former != null && known.id().equals(after.id())) {
             return;
         }
-        if (former != null && former.service().equals(after.instances().get(0).service())) {
+        if (former != null && isSameInstance(former, after.instances().get(0))) {
             addEvent(event(HistoryEntry.Kind.RESTARTED).withDetail(former.version()));
         } else if (after.id().generation() > history.self.generation()) {
             addEvent(event(HistoryEntry.Kind.JOINED));
         }
+    }
+
+    /** The gossip address proves nothing, because a node takes the first free port of its machine. */
+    private static boolean isSameInstance(Instance former, Instance next) {
+        return former.service().equals(next.service())
+                && (former.id().equals(next.id())
+                        || (former.host().equals(next.host()) && former.port() == next.port()));
     }
 
     /**

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param disagreeing since when each member has had another view of the cluster
  * @param unhealthySince when a service lost its last healthy instance, by its name in lower case.
  *     It is missing unless the node has seen that happen
+ * @param outages the latest outage of each service that the node has seen, by its name in lower case
  * @param terminated the instances that have ended in the last hour, oldest first
  * @param crashes the latest crashes, oldest first, including those of instances that have come back
  * @param isolatedSince since when no peer has replied, or null
@@ -23,6 +24,7 @@ public record Observations(
         Map<Address, Explanation.Status> statuses,
         Map<Address, Instant> disagreeing,
         Map<String, Instant> unhealthySince,
+        Map<String, Outage> outages,
         List<TerminatedInstance> terminated,
         List<TerminatedInstance> crashes,
         @Nullable Instant isolatedSince,

@@ -34,6 +34,11 @@ public record TerminatedInstance(
         return (cause == Cause.DIED || cause == Cause.REPLACED) && instance.status() != InstanceStatus.DRAINING;
     }
 
+    /** Returns whether a crashed process is known to have ended. Otherwise, only its silence is known. */
+    public boolean hasCertainlyEnded() {
+        return cause == Cause.REPLACED || evidence == FailureEvidence.CONNECTION_REFUSED;
+    }
+
     /** Returns whether the instance crashed before it had become ready. The starter ends a failed start in that way. */
     public boolean isFailedStart() {
         return isCrash() && instance.status() == InstanceStatus.STARTING;

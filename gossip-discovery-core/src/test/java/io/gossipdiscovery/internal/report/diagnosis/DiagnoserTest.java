@@ -7,8 +7,12 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.report.diagnosis.Alarm.Reason;
 import io.gossipdiscovery.internal.report.history.History;
+import io.gossipdiscovery.internal.report.history.HistoryEntry;
 import io.gossipdiscovery.internal.swim.message.DropReason;
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
+import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -252,7 +256,7 @@ class DiagnoserTest {
     }
 
     @Test
-    void aStoppedServiceIsCriticalOnlyWhileItIsCalledAndNeverAnAlarm() {
+    void aStoppedServiceIsCriticalOnlyWhileItIsCalledAndNoAlarmInItself() {
         set("tax-1", MemberStatus.LEFT, InstanceStatus.DRAINING);
         assertThat(diagnose()).map(Problem::affectsCalls).containsExactly(false);
 
@@ -264,16 +268,123 @@ class DiagnoserTest {
         assertThat(diagnose()).map(Problem::affectsCalls).containsExactly(false);
     }
 
+    @Test
+    void theOutageOfAStoppedServiceCountsFromTheEndOfItsDrainWhileItIsCalled() {
+        set("tax-1", MemberStatus.ALIVE, InstanceStatus.DRAINING);
+        pass(30);
+        assertThat(outages("tax")).isEmpty();
+        set("tax-1", MemberStatus.LEFT, InstanceStatus.DRAINING);
+        pass(90);
+        assertThat(outages()).isEmpty();
+        assertThat(outages("TAX", "junk", "cart")).isEqualTo(Map.of("tax", Duration.ofSeconds(90)));
+
+        start("tax-2", InstanceStatus.STARTING);
+        set("tax-2", MemberStatus.LEFT, InstanceStatus.STARTING);
+        miss("shop-1", "tax", "junk");
+        assertThat(outages()).isEqualTo(Map.of("tax", Duration.ofSeconds(90)));
+
+        pass(7200);
+        assertThat(outages()).containsOnlyKeys("tax");
+        assertThat(diagnose())
+                .first()
+                .returns("tax has no instance.", Problem::summary)
+                .matches(Problem::affectsCalls);
+
+        start("tax-3");
+        assertThat(outages()).isEmpty();
+        assertThat(history.entries())
+                .last()
+                .returns(HistoryEntry.Kind.OUTAGE, HistoryEntry::kind)
+                .returns("tax", HistoryEntry::service)
+                .returns(Duration.ofSeconds(7290), HistoryEntry::duration);
+    }
+
+    @Test
+    void aRolloutAndItsRollbackDoNotAddUpButAThirdOutageDoes() {
+        set("tax-1", MemberStatus.LEFT, InstanceStatus.DRAINING);
+        replaceAfter(60, "tax-2");
+        pass(20);
+        set("tax-2", MemberStatus.LEFT, InstanceStatus.DRAINING);
+        miss("shop-1", "tax");
+        pass(60);
+        assertThat(outages()).isEqualTo(Map.of("tax", Duration.ofSeconds(60)));
+        replaceAfter(0, "tax-3");
+        assertThat(outages()).isEmpty();
+        assertThat(diagnose()).isEmpty();
+
+        pass(20);
+        set("tax-3", MemberStatus.LEFT, InstanceStatus.DRAINING);
+        replaceAfter(60, "tax-4");
+        assertThat(outages()).isEqualTo(Map.of("tax", Duration.ofSeconds(180)));
+        assertThat(diagnose())
+                .map(Problem::summary, Problem::affectsCalls)
+                .containsExactly(tuple("tax keeps losing its last instance.", true));
+    }
+
+    @Test
+    void anOnlyInstanceThatKeepsCrashingIsCriticalBetweenItsRestarts() {
+        pass(1);
+        kill("tax-1");
+        replaceAfter(45, "tax-2");
+        pass(15);
+        assertThat(outages()).isEmpty();
+
+        kill("tax-2");
+        replaceAfter(45, "tax-3");
+        pass(15);
+        assertThat(outages()).isEqualTo(Map.of("tax", Duration.ofSeconds(90)));
+        assertThat(diagnose())
+                .map(Problem::summary, Problem::affectsCalls)
+                .containsExactly(tuple("tax keeps crashing.", true));
+        assertThat(fullAlarms()).containsExactly(new Alarm(ProblemKind.INSTANCES_LOST, "tax", Reason.CRASH_LOOP));
+
+        pass(105);
+        assertThat(outages()).isEmpty();
+        assertThat(diagnose()).isEmpty();
+    }
+
+    @Test
+    void anAlarmSaysWhatHasHappenedToWhichService() {
+        Stream.of("cart-2", "tax-2", "orders-2").forEach(this::start);
+        pass(1);
+        set("cart-2", MemberStatus.ALIVE, InstanceStatus.DOWN);
+        kill("tax-2");
+        set("orders-2", MemberStatus.DEAD, InstanceStatus.UP);
+
+        assertThat(fullAlarms())
+                .map(Alarm::service, Alarm::reason)
+                .containsExactly(
+                        tuple("cart", Reason.UNHEALTHY),
+                        tuple("orders", Reason.NO_REPLY),
+                        tuple("tax", Reason.CRASHED));
+    }
+
+    @Test
+    void anOutageNamesTheHostThatHasTriedToJoinWithAnotherClusterName() {
+        history.packetRejected(Address.parse("10.9.9.8:7946"), DropReason.CLUSTER);
+        pass(120);
+        set("tax-1", MemberStatus.LEFT, InstanceStatus.DRAINING);
+        pass(10);
+        history.packetRejected(Address.parse("10.9.9.9:7946"), DropReason.CLUSTER);
+
+        assertThat(texts())
+                .singleElement()
+                .asString()
+                .endsWith("was stopped. A program at 10.9.9.9 has tried to join with another cluster name.");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "UNKNOWN_KEY, 5, 1",
         "NOT_ENCRYPTED, 5, 1",
         "UNKNOWN_KEY, 0, 0",
         "UNKNOWN_KEY, 60, 0",
-        "CLUSTER, 5, 0",
+        "CLUSTER, 5, 1",
+        "CLUSTER, 60, 0",
+        "VERSION, 5, 1",
         "MALFORMED, 5, 0"
     })
-    void onlyAWrongKeyThatKeepsArrivingIsAWarning(DropReason reason, int intervalSeconds, int warnings) {
+    void onlyAWrongSettingThatKeepsArrivingIsAWarning(DropReason reason, int intervalSeconds, int warnings) {
         set("tax-1", MemberStatus.ALIVE, InstanceStatus.DOWN);
         for (int i = 0; i < 10; i++) {
             pass(intervalSeconds);
@@ -333,9 +444,36 @@ class DiagnoserTest {
     }
 
     private List<ProblemKind> alarms() {
-        return Diagnoser.alarms(List.copyOf(members.values()), keeper.catalog(), history.observations()).stream()
-                .map(Problem::kind)
-                .toList();
+        return fullAlarms().stream().map(Alarm::kind).toList();
+    }
+
+    private List<Alarm> fullAlarms() {
+        return Alarms.of(List.copyOf(members.values()), keeper.catalog(), history.observations());
+    }
+
+    private Map<String, Duration> outages(String... calledByThisNode) {
+        return Alarms.outages(
+                List.copyOf(members.values()), keeper.catalog(), history.observations(), List.of(calledByThisNode));
+    }
+
+    /** Ends a process, whose port then refuses the check. */
+    private void kill(String name) {
+        NodeId id = members.get(name).id();
+        history.memberDeclaredDead(
+                new Rumor.Dead(id, 1, members.get("shop-1").id(), 0, FailureEvidence.CONNECTION_REFUSED, null), true);
+        set(name, MemberStatus.DEAD, InstanceStatus.UP);
+        members.put(name, new Member(id, MemberStatus.DEAD, 1, Optional.empty()));
+        CatalogSnapshot before = keeper.catalog();
+        keeper = new CatalogKeeper();
+        history.catalogChanged(before, keeper.update(List.copyOf(members.values()), nanos()));
+    }
+
+    /** Lets shop find no instance of tax for some time, until another one is up. */
+    private void replaceAfter(int seconds, String successor) {
+        miss("shop-1", "tax");
+        pass(seconds);
+        start(successor);
+        miss("shop-1");
     }
 
     private void miss(String member, String... services) {
@@ -353,6 +491,7 @@ class DiagnoserTest {
                         it.status(),
                         1,
                         Optional.of(new NodeMetadata(2, new TreeMap<>(), it.instances(), problems))));
+        history.memberChanged(it, members.get(member));
     }
 
     private void pass(int seconds) {

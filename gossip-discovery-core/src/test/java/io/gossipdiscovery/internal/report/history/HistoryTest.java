@@ -20,6 +20,7 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.model.NodeMetadata;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -148,6 +149,16 @@ class HistoryTest {
         change(before, unknown(later, MemberStatus.ALIVE));
         change(unknown(later, MemberStatus.ALIVE), after);
         assertThat(history.entries()).last().isEqualTo(new HistoryEntry(now, Kind.RESTARTED, after).withDetail("1.0"));
+    }
+
+    @Test
+    void anotherInstanceAtTheGossipAddressOfAMemberIsNoRestart() {
+        Instance other = Instance.of("stock", "stock-8", "10.0.0.7", 8081);
+        Member after = unknown(node(3, 300), MemberStatus.ALIVE)
+                .withMetadata(NodeMetadata.first(Map.of()).next(List.of(other)));
+        change(null, stock(MemberStatus.ALIVE));
+        change(stock(MemberStatus.ALIVE), after);
+        assertThat(kinds()).containsExactly(Kind.STARTED, Kind.JOINED, Kind.JOINED);
     }
 
     @Test

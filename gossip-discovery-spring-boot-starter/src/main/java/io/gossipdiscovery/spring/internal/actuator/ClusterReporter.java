@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.internal.node.Node;
-import io.gossipdiscovery.internal.report.answers.PrometheusTargets;
 import io.gossipdiscovery.internal.report.answers.SettingsComparison;
 import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.model.Address;
@@ -54,9 +53,10 @@ public final class ClusterReporter {
                 .orElse(null);
     }
 
+    /** Returns the targets, or null while the node does not know its cluster. */
     public @Nullable List<Map<String, Object>> prometheusTargets() {
         return node.runningNode()
-                .map(it -> PrometheusTargets.of(it.diagnostics().monitoredInstances(Instant.now())))
+                .flatMap(it -> it.diagnostics().prometheusTargets())
                 .orElse(null);
     }
 

@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.internal.serviceregistry;
 import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,9 @@ final class ManagementMetadata {
      * health}.
      */
     private static final String HEALTH_PATH = "health.path";
+
+    /** The further endpoints to which the Prometheus targets and the cluster page of another node point. */
+    private static final List<String> LINKED_ENDPOINTS = List.of("prometheus", "gossip", "serviceregistry");
 
     private ManagementMetadata() {}
 
@@ -56,6 +60,12 @@ final class ManagementMetadata {
         Binder.get(environment)
                 .bind("management.endpoints.web.path-mapping.health", String.class)
                 .ifBound(it -> metadata.putIfAbsent(HEALTH_PATH, it.replaceFirst("^/+", "")));
+        for (String endpoint : LINKED_ENDPOINTS) {
+            Binder.get(environment)
+                    .bind("management.endpoints.web.path-mapping." + endpoint, String.class)
+                    .ifBound(it -> metadata.putIfAbsent(
+                            MetadataKeys.MANAGEMENT_PATH_MAPPING + endpoint, it.replaceFirst("^/+", "")));
+        }
         return instance.withMetadata(metadata);
     }
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.jayway.jsonpath.JsonPath;
 import io.gossipdiscovery.applications.Applications;
 import io.gossipdiscovery.applications.FullBacklog;
+import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
@@ -18,14 +19,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.web.client.RestClient;
@@ -102,10 +107,55 @@ class OutageReportTest {
     }
 
     @Test
-    void aRunnerThatThrowsIsToldAsAFailedStartButAStopDuringTheStartIsNot() {
+    void aStoppedServiceThatIsStillCalledIsAnOutageButAnUnknownNameIsNot() {
+        shop = applications.start("shop");
+        LoadBalancerClient balancer = shop.getBean(LoadBalancerClient.class);
+        ConfigurableApplicationContext stock = applications.start("stock");
+        await().atMost(LIMIT).until(() -> balancer.choose("stock") != null);
+
+        stock.close();
+
+        await().atMost(LIMIT).until(() -> {
+            for (String service : List.of("stock", "junk")) {
+                assertThatThrownBy(() -> balancer.execute(service, instance -> "answer"));
+            }
+            return scrape().matches("(?s).*gossip_outage_seconds\\{[^}]*gossip_service=\"stock\"} [1-9].*");
+        });
+        assertThat(scrape().lines()).noneMatch(it -> it.startsWith("gossip_outage") && it.contains("junk"));
+    }
+
+    @Test
+    void aNodeThatWaitsForASeedHasNoTargetsForPrometheus() {
+        try (Node stranger = Node.start(PEER.cluster("other"))) {
+            shop = applications.start(
+                    "shop", "gossip.discovery.seeds=" + stranger.self().address());
+            await().atMost(LIMIT).until(() -> !joinStatus().isJoining());
+            assertThat(statusOf("gossip/targets")).isEqualTo(503);
+            assertThat(statusOf("gossip/other")).isEqualTo(404);
+
+            try (Node peer = startPeer()) {
+                await().atMost(LIMIT).until(() -> peer.members().size() == 2 && statusOf("gossip/targets") == 200);
+            }
+        }
+    }
+
+    @Test
+    void aClusterOfOneIsATargetAtItsMappedPath() {
+        shop = applications.start("shop", "management.endpoints.web.path-mapping.prometheus=/ops/metrics");
+
+        await().atMost(LIMIT).until(() -> statusOf("gossip/targets") == 200);
+
+        assertThat(this.<String>read("gossip/targets", "$[0].labels.__metrics_path__"))
+                .isEqualTo("/actuator/ops/metrics");
+        assertThat(statusOf("ops/metrics")).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Failing.class, FailingWhenReady.class})
+    void anExceptionIsToldAsAFailedStartButAStopDuringTheStartIsNot(Class<?> fault) {
         shop = applications.start("shop");
         Class<?>[] stopping = {Applications.WebApplication.class, Stopping.class};
-        Class<?>[] failing = {Applications.WebApplication.class, Failing.class};
+        Class<?>[] failing = {Applications.WebApplication.class, fault};
 
         assertThat(applications.start("job", stopping).isActive()).isFalse();
         for (int i = 0; i < 2; i++) {
@@ -116,10 +166,12 @@ class OutageReportTest {
         assertThat(this.<String>read("gossip?diagnosis=true", "diagnosis[0].summary"))
                 .isEqualTo("stock 2.0 fails to start.");
         assertThat(diagnosis()).doesNotContain("job fails", "crash");
-        await().atMost(LIMIT).until(() -> scrape().matches("(?s).*gossip_service=\"stock\",kind=\"start_fails\"} 1.*"));
+        await().atMost(LIMIT)
+                .until(() -> scrape().matches("(?s).*gossip_service=\"stock\",kind=\"start_fails\",reason=\"\"} 1.*"));
 
         applications.start("stock");
-        await().atMost(LIMIT).until(() -> !diagnosis().contains("stock") && !scrape().contains("start_fails"));
+        await().atMost(LIMIT)
+                .until(() -> !diagnosis().contains("stock") && !scrape().matches("(?s).*start_fails[^}]*} 1.*"));
     }
 
     @Test
@@ -148,6 +200,17 @@ class OutageReportTest {
         return this.<Object>read("gossip?diagnosis=true", "diagnosis").toString();
     }
 
+    private JoinStatus joinStatus() {
+        return shop.getBean(GossipNode.class).discovery().diagnostics().joinStatus();
+    }
+
+    private int statusOf(String endpoint) {
+        return RestClient.create("http://127.0.0.1:" + Applications.port(shop))
+                .get()
+                .uri("/actuator/" + endpoint)
+                .exchange((request, response) -> response.getStatusCode().value());
+    }
+
     private String scrape() {
         return RestClient.create()
                 .get()
@@ -159,6 +222,13 @@ class OutageReportTest {
     static class Failing implements ApplicationRunner {
         @Override
         public void run(ApplicationArguments arguments) {
+            throw new IllegalStateException("a bad release");
+        }
+    }
+
+    static class FailingWhenReady implements ApplicationListener<ApplicationReadyEvent> {
+        @Override
+        public void onApplicationEvent(ApplicationReadyEvent event) {
             throw new IllegalStateException("a bad release");
         }
     }

@@ -7,7 +7,6 @@ import io.gossipdiscovery.bridge.internal.http.RequestHandler;
 import io.gossipdiscovery.bridge.internal.http.Response;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.answers.PrometheusTargets;
-import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -31,10 +30,10 @@ public record PrometheusApi(Node node, BooleanSupplier isReady, RequestHandler o
         if (!Set.of("token").containsAll(request.query().keySet())) {
             throw new HttpStatusException(400, "/prometheus has no parameters: choose targets with relabel_configs.");
         }
-        if (!isReady.getAsBoolean()) {
-            throw HttpStatusException.notReady();
-        }
-        return CompletableFuture.completedFuture(Response.json(
-                new Gson().toJson(PrometheusTargets.of(node.diagnostics().monitoredInstances(Instant.now())))));
+        return node.diagnostics()
+                .prometheusTargets()
+                .filter(it -> isReady.getAsBoolean())
+                .map(it -> CompletableFuture.completedFuture(Response.json(new Gson().toJson(it))))
+                .orElseThrow(HttpStatusException::notReady);
     }
 }

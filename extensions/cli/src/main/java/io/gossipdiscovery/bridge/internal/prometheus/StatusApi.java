@@ -53,6 +53,7 @@ public record StatusApi(BridgeContext context, BooleanSupplier isReady, RequestH
         out.add("bridge_ready", isReady.getAsBoolean() ? 1 : 0);
         out.add("encryption", node.diagnostics().encryption().isUnprotected() ? 1 : 0, "status", "unprotected");
         out.add("isolated", node.diagnostics().isIsolated() ? 1 : 0);
+        out.add("start_time_seconds", node.self().started().toEpochMilli() / 1e3);
         for (ProblemKind kind : ProblemKind.values()) {
             long count = node.diagnostics().problems().stream()
                     .filter(it -> it.kind() == kind)

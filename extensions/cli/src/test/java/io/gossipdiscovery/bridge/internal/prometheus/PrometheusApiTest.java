@@ -27,6 +27,7 @@ class PrometheusApiTest {
     void start() {
         bridge.serve(new PrometheusApi(
                 bridge.node, bridge.isReady::get, any -> CompletableFuture.completedFuture(Response.text(204, ""))));
+        Waiting.await().until(() -> bridge.node.diagnostics().joinStatus().isWholeCluster());
     }
 
     @AfterEach
@@ -81,6 +82,19 @@ class PrometheusApiTest {
         assertThat(bridge.node.diagnostics().monitoredInstances(later))
                 .extracting(MonitoredInstance::status)
                 .containsExactly("UP");
+    }
+
+    @Test
+    void anAgentThatWaitsForASeedHasNoListEvenIfItServesItsOwnInstances() {
+        try (Node stranger = Node.start(bridge.node.config().cluster("other"));
+                Node agent = Node.start(
+                        bridge.node.config().seeds(stranger.self().address().toString()))) {
+            agent.register(Instance.of("orders", "a", "127.0.0.1", 80));
+            Waiting.await().until(() -> !agent.diagnostics().joinStatus().isJoining());
+            bridge.serve(new PrometheusApi(agent, () -> true, any -> new CompletableFuture<>()));
+
+            assertThat(bridge.get("/prometheus").statusCode()).isEqualTo(503);
+        }
     }
 
     @Test

@@ -1,0 +1,108 @@
+package io.gossipdiscovery.spring.internal.actuator;
+
+import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.node.Node;
+import io.gossipdiscovery.internal.node.NodeDiagnostics;
+import io.gossipdiscovery.internal.report.diagnosis.Alarm;
+import io.gossipdiscovery.model.ProblemKind;
+import io.gossipdiscovery.spring.internal.node.CallingNode;
+import io.gossipdiscovery.spring.node.GossipNode;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The gauges from which the alert rules learn which service has a problem. */
+final class AlarmMeters {
+    private static final String NONE = "none";
+
+    /** The kinds whose subject is a service that has answered. A gateway may take any other name from a request. */
+    private static final Set<ProblemKind> OF_SERVICES = Set.of(
+            ProblemKind.LAST_RESORT,
+            ProblemKind.FALLBACK,
+            ProblemKind.CLIENT_ERRORS,
+            ProblemKind.REDIRECTS,
+            ProblemKind.CALLS_SLOW);
+
+    private final Tags common;
+    private final MeterRegistry registry;
+
+    AlarmMeters(Tags common, MeterRegistry registry) {
+        this.common = common;
+        this.registry = registry;
+    }
+
+    /** Binds the gauge that a client has too. */
+    void bindUnresponsive(CallingNode node) {
+        count(
+                "gossip.unresponsive.instances",
+                "Instances that are up, but have not answered this application for 30 seconds",
+                tags(NONE, "").and("address", ""),
+                () -> node.unresponsive().stream()
+                        .map(it -> tags(
+                                        it.failure().name(),
+                                        it.entry().instance().service())
+                                .and("address", Target.of(it.entry().instance()).toString())));
+    }
+
+    void bindMember(GossipNode node) {
+        Supplier<Optional<NodeDiagnostics>> running = () -> node.running().map(it -> ((Node) it).diagnostics());
+        count(
+                "gossip.diagnosis",
+                "Entries of the cluster's diagnosis that need attention, by kind and service",
+                tags(NONE, "").and("reason", ""),
+                () -> running.get().stream().flatMap(it -> it.alarms().stream()).map(AlarmMeters::tags));
+        count(
+                "gossip.service.problems",
+                "Problems of this application that are about one service, such as last_resort",
+                tags(NONE, ""),
+                () -> running.get().stream()
+                        .flatMap(it -> it.problems().stream())
+                        .filter(it -> OF_SERVICES.contains(it.kind()))
+                        .map((Problem it) -> tags(it.kind().name(), it.subject())));
+        bindOutages(() -> running.get().map(NodeDiagnostics::outages).orElse(Map.of()));
+    }
+
+    void bindOutages(Supplier<Map<String, Duration>> outages) {
+        String description = "Time for which a service that is still being called has had no instance";
+        AlarmGauge.register(
+                new AlarmGauge.Id("gossip.outage.seconds", description, common, service("")),
+                () -> {
+                    Map<Tags, Long> seconds = new LinkedHashMap<>();
+                    outages.get().forEach((name, time) -> seconds.put(service(name), time.toSeconds()));
+                    return seconds;
+                },
+                System::nanoTime,
+                registry);
+    }
+
+    private void count(String name, String description, Tags none, Supplier<Stream<Tags>> alarms) {
+        AlarmGauge.register(
+                new AlarmGauge.Id(name, description, common, none),
+                () -> alarms.get().collect(Collectors.groupingBy(it -> it, LinkedHashMap::new, Collectors.counting())),
+                System::nanoTime,
+                registry);
+    }
+
+    private static Tags tags(Alarm alarm) {
+        String reason =
+                alarm.reason() == Alarm.Reason.NONE ? "" : alarm.reason().name();
+        return tags(alarm.kind().name(), alarm.service()).and("reason", reason.toLowerCase(Locale.ROOT));
+    }
+
+    private static Tags tags(String kind, String service) {
+        return service(service).and("kind", kind.toLowerCase(Locale.ROOT));
+    }
+
+    private static Tags service(String name) {
+        return Tags.of("gossip.service", name.toLowerCase(Locale.ROOT));
+    }
+}
