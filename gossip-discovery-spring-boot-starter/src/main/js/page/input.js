@@ -215,7 +215,8 @@ export function pointerMoved(event) {
 export function fieldChanged({ target }) {
     const { name, value, checked } = /** @type {HTMLInputElement} */ (target);
     if (name === 'q') {
-        change({ query: value });
+        // A search gets one entry in the history, and not one for each key.
+        change({ query: value }, page.query !== '');
     } else if (name === 'letters') {
         localStorage.setItem(LETTERS, checked ? 'on' : 'off');
     }

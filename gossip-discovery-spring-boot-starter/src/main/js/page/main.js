@@ -1,8 +1,9 @@
 /* Starts the page. */
 
+import { SECOND } from './facts/text.js';
 import { clicked, fieldChanged, keyPressed, pointerMoved, showHint } from './input.js';
-import { draw, page, readLocation } from './page.js';
-import { refresh } from './refresh.js';
+import { change, draw, drawIfStale, readLocation } from './page.js';
+import { refresh, refreshExplanation } from './refresh.js';
 
 document.addEventListener('click', clicked);
 document.addEventListener('keydown', keyPressed);
@@ -12,9 +13,10 @@ document.addEventListener('focusin', showHint);
 document.addEventListener('input', fieldChanged);
 document.addEventListener('visibilitychange', refresh);
 addEventListener('popstate', () => {
-    Object.assign(page, readLocation());
-    draw();
+    change(readLocation(), true);
+    refreshExplanation();
 });
+setInterval(drawIfStale, SECOND);
 document.getElementById('blocked')?.remove();
 draw();
 refresh();

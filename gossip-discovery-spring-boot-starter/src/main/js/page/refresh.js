@@ -4,7 +4,7 @@ import { faultsVersion } from './facts/call-graph.js';
 import { setCalls } from './facts/calls.js';
 import { readCluster } from './facts/cluster.js';
 import { SECOND } from './facts/text.js';
-import { change, draw, nodeTime, page } from './page.js';
+import { change, createView, draw, page } from './page.js';
 
 /** @import { ClusterDescriptor, ExplanationDescriptor } from './endpoint.js' */
 /** @import { Report } from './types.js' */
@@ -18,6 +18,9 @@ const EXPLANATION_AGE = 5 * SECOND;
 /** @type {number | undefined} */
 let timer;
 
+/** Counts the requests for the report. A tab that is shown again sends one although the last may still be open. */
+let requests = 0;
+
 /**
  * Reads the endpoint, which has the same address as this page. Rejects with an Error.
  *
@@ -29,14 +32,16 @@ async function ask(path) {
         headers: { Accept: 'application/json' },
         // Without this, the Back button could show the cached JSON instead of the page.
         cache: 'no-store',
+        // A login page is often on another host, to which this page may not connect.
+        redirect: 'manual',
         signal: AbortSignal.timeout(TIMEOUT),
     });
-    if (!response.ok) {
-        const { status } = response;
-        throw new Error(status === 404 ? 'The node is stopped.' : `It answers with status ${status}.`);
-    }
-    if (!response.headers.get('Content-Type')?.includes('json')) {
+    const { ok, status, type, headers } = response;
+    if (type === 'opaqueredirect' || [401, 403].includes(status) || (ok && !headers.get('Content-Type')?.includes('json'))) {
         throw new Error('Reload the page to sign in again.');
+    }
+    if (!ok) {
+        throw new Error(status === 404 ? 'The node is stopped.' : `It answers with status ${status}.`);
     }
     return response.json();
 }
@@ -64,19 +69,26 @@ export async function refresh() {
         return;
     }
     const version = page.report?.version ?? '';
+    const request = ++requests;
     const answer = await askReport(`?diagnosis=true&version=${encodeURIComponent(version)}`).catch(
         /** @param {Error} error */ error => error,
     );
-    clearTimeout(timer);
+    if (request !== requests) {
+        return;
+    }
     timer = setTimeout(refresh, INTERVAL);
     if (answer instanceof Error) {
         // Show only our own error messages, not those that the browser generates.
-        const failure = answer.name === 'Error' ? answer.message : '';
-        change({ failedSince: page.failedSince ?? nodeTime(), failure });
-    } else {
-        receive(answer);
-        refreshExplanation();
+        change({ hasFailed: true, failure: answer.name === 'Error' ? answer.message : '' });
+        return;
     }
+    try {
+        receive(answer);
+    } catch (error) {
+        console.error(error);
+        change({ hasFailed: true, failure: `This page cannot read its answer: ${error}.` });
+    }
+    refreshExplanation();
 }
 
 /**
@@ -93,7 +105,7 @@ function receive(answer) {
     if (cluster) {
         setCalls(cluster, report);
     }
-    change({ report, cluster, receivedAt: performance.now(), failedSince: undefined, failure: '' });
+    change({ report, cluster, hasFailed: false, failure: '' });
 }
 
 /** Reads the open explanation again if it is old, and draws the page with it. */
@@ -114,15 +126,18 @@ export async function refreshExplanation() {
     if (address) {
         // If this fails, the last answer stays, and the next refresh says that this node does not answer.
         const answer = await askExplanation(`/members/${encodeURIComponent(address)}`).catch(() => last?.answer);
-        page.explanation = { ...request, answer };
-        draw();
+        if (page.explanation.isFor === shown) {
+            page.explanation = { ...page.explanation, answer };
+            draw();
+        }
     }
 }
 
 /** Asks all members for their versions and settings. */
 export async function readSettings() {
-    change({ settings: { at: nodeTime() } });
+    const at = createView()?.now ?? Date.now();
+    change({ settings: { at } });
     const version = encodeURIComponent(page.report?.version ?? '');
     const report = await askReport(`?settings=true&version=${version}`).catch(() => undefined);
-    change({ settings: report?.settings && { answer: report.settings, at: nodeTime() } });
+    change({ settings: report?.settings && { answer: report.settings, at } });
 }

@@ -71,6 +71,7 @@ export interface Cluster {
 /** How the page shows a state of an instance. */
 export interface State {
     label: string;
+    complement?: string; // what follows "is", if the label cannot
     shape: string;
     isUp?: boolean; // whether the instance says so, and its node replies
     isPlanned?: boolean;
@@ -97,6 +98,8 @@ export interface Rollout {
 /** A line of the section "Last hour". */
 export interface Entry {
     at: number;
+    until?: number; // the end, if it stands for a span of time
+    events?: ClusterEvent[]; // those that it tells, unless it follows from the instances
     shape: string;
     name: string;
     text: string;
@@ -126,6 +129,8 @@ export interface Line {
     color?: string;
     at?: number;
     after?: number; // time since the first step
+    topic?: string; // lines with the same topic repeat each other, even if their figures differ
+    isVerdict?: boolean; // whether the member changes its status here
 }
 
 export interface Phase {
@@ -144,6 +149,7 @@ export interface Panel {
     it?: Instance;
     title: string;
     subtitle: string;
+    verdict: string; // who has decided the status of its member, if that does not reply
     affected: string;
     hints: Hint[];
     phases: Phase[];
@@ -172,9 +178,8 @@ export interface Page {
     service: string; // the service in the panel. At most one of the two is set
     report?: Report; // the latest answer of the endpoint
     cluster?: Cluster;
-    receivedAt: number; // when the answer came, on the clock of the browser
-    failedSince?: number; // since when this node does not answer, on the clock of the node
-    failure: string; // why it does not answer, if that is known
+    hasFailed: boolean; // whether the latest request has got no usable answer
+    failure: string; // why, if that is known
     explanation?: Details; // what this node knows about the shown member
     settings?: Settings; // if the reader asked for them
     hint?: { key?: string; left: number; top: number }; // the instance that the tooltip describes, and its position
@@ -189,9 +194,12 @@ export interface View extends Page {
     report: Report;
     cluster: Cluster;
     layout: Layout;
-    now: number; // on the clock of the node
+    age: number; // of the latest answer
+    isStale: boolean; // whether that answer is too old to be taken for the present
+    now: number; // on the clock of the node. It stands still while the answer is stale
     instances: Instance[]; // those that match the query
     absent: AbsentService[]; // those that match the query
+    events: ClusterEvent[]; // those whose own member matches the query, also if it has stopped
     problems: json.Problem[]; // those of the services and members that match the query
     rollouts: Rollout[];
     entries: Entry[];

@@ -1,7 +1,7 @@
 /* Describes who is affected by the state of an instance, and where to look. *Stars* mark bold text. */
 
 import { callable, hostOf } from './cluster.js';
-import { clockWithSeconds, countOf, listOf, numberWord } from './text.js';
+import { allOf, clockWithSeconds, countOf, form, listOf, numberWord } from './text.js';
 
 /** @import { CallDescriptor, SelfDescriptor } from '../endpoint.js' */
 /** @import { Cluster, Hint, Instance, Step, View } from '../types.js' */
@@ -27,7 +27,7 @@ export function whoIsAffected(it, cluster, calls) {
     const where = it.zone ? ` in zone ${it.zone}` : '';
     const texts = [
         left === nearby.length
-            ? `Nobody: all ${countOf(left, 'instance')} of ${it.service}${where} can be called.`
+            ? `Nobody: ${allOf(left, 'instance')} of ${it.service}${where} can be called.`
             : `${it.service} has ${left ? `${left} of ${nearby.length} instances` : 'no instance'} left${where}.`,
     ];
     if (left === 0 && callable(all).length) {
@@ -67,7 +67,7 @@ export function whereToLook(it, { cluster, report }, steps) {
  */
 function placeToLook(it, cluster) {
     /** @param {string} name */
-    const endpoint = name => pageOf(it)?.replace(/gossip$/, name) ?? `its endpoint ${name}`;
+    const endpoint = name => endpointOf(it, name) ?? `its endpoint ${name}`;
     switch (it.state) {
         case 'STARTING':
             return `*The log of ${it.label}*, if it does not get ready.`;
@@ -119,7 +119,7 @@ function lookAtZone({ zone, member }, cluster) {
         return undefined;
     }
     if (replying < others.length) {
-        const text = `In zone ${zone}, ${replying} of ${countOf(others.length, 'other member')} reply.`;
+        const text = `In zone ${zone}, ${replying} of ${countOf(others.length, 'other member')} ${form(replying, 'replies', 'reply')}.`;
         return { isCause: replying < others.length / 2, text };
     }
     const reply = replying === 1 ? 'member replies' : `${replying} members reply`;
@@ -147,10 +147,19 @@ function lookAtThisNode(self, steps) {
  *
  * @param {Instance} it
  */
-export function pageOf({ host: ownHost, secure, metadata }) {
+export function pageOf(it) {
+    return endpointOf(it, 'gossip');
+}
+
+/**
+ * @param {Instance} it
+ * @param {string} id of an endpoint of Actuator
+ */
+function endpointOf({ host: ownHost, secure, metadata }, id) {
     const host = metadata['management.address'] ?? ownHost;
     const { 'management.port': port, 'management.context-path': path = '', 'management.scheme': scheme } = metadata;
     const protocol = (scheme ? scheme === 'https' : secure) ? 'https' : 'http'; // any member can choose this metadata
-    const url = `${protocol}://${host.includes(':') ? `[${host}]` : host}:${port}${path}/gossip`;
+    const mapped = metadata[id === 'health' ? 'health.path' : `management.path-mapping.${id}`] ?? id;
+    const url = `${protocol}://${host.includes(':') ? `[${host}]` : host}:${port}${path}/${mapped}`;
     return Number(port) > 0 ? url : undefined;
 }

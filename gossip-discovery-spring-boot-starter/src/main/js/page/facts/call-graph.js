@@ -8,6 +8,9 @@ import { clock, countOf, duration, exactDuration, HOUR, listOf, SECOND } from '.
 /** Fewer calls are given as numbers, because a percentage of them would mislead. */
 const MIN_CALLS_FOR_PERCENTAGE = 20;
 
+/** A sum over more services than this gives their number instead of their names. */
+const MAX_NAMES = 3;
+
 /** @type {Record<Gap, string>} */
 const GAPS = {
     SILENT: 'did not answer',
@@ -109,8 +112,8 @@ export function isAboutCalls({ kind, affected }) {
 }
 
 /**
- * Returns a sentence such as "None of 1,240 requests failed in the last minute.", or an empty string if nothing is
- * known about the requests.
+ * Returns a sentence such as "None of 1,240 requests to orders and shop failed in the last minute.", or an empty string
+ * if nothing is known about the requests.
  *
  * @param {CallGraph | undefined} graph
  * @param {Cluster} cluster
@@ -122,9 +125,17 @@ export function measuredText(graph, { isMixed }) {
     if (!graph || (isMixed && !sum('calls'))) {
         return '';
     }
-    const calls = `${graph.asked < graph.members ? 'about ' : ''}${countOf(sum('calls'), isMixed ? 'counted request' : 'request')}`;
-    const failed = sum('errors') ? sum('errors').toLocaleString('en') : 'None';
-    return `${sum('calls') ? `${failed} of ${calls} failed` : 'No requests were measured'} in the last minute.`;
+    if (!sum('calls')) {
+        return 'No requests were measured in the last minute.';
+    }
+    const names = all.filter(it => it.lastMinute.calls).map(it => it.service);
+    const count = `${graph.asked < graph.members ? 'about ' : ''}${countOf(sum('calls'), isMixed ? 'counted request' : 'request')}`;
+    const calls = `${count} to ${names.length > MAX_NAMES ? countOf(names.length, 'service') : listOf(names)}`;
+    if (!sum('errors')) {
+        return `${sum('calls') === 1 ? '0' : 'None'} of ${calls} failed in the last minute.`;
+    }
+    const note = names.length > 1 ? ' A request counts at each service that it passes.' : '';
+    return `${sum('errors').toLocaleString('en')} of ${calls} failed in the last minute.${note}`;
 }
 
 /** @param {number} perSecond */

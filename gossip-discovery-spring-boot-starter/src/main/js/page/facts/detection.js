@@ -1,7 +1,7 @@
 /* Describes step by step how a failure was detected. *Stars* mark bold text. */
 
 import { labelOf } from './cluster.js';
-import { countOf, exactDuration, listOf } from './text.js';
+import { allOf, capitalize, countOf, exactDuration, form, listOf } from './text.js';
 
 /** @import { ExplanationDescriptor, FailureEvidence } from '../endpoint.js' */
 /** @import { Instance, Line, Phase, Step, View } from '../types.js' */
@@ -63,14 +63,30 @@ export function describeDetection(steps, { cluster, report }, { lastReply, confi
     const self = report.self.name;
     /** @param {string[]} list */
     const names = list => listOf(list.map(name => (name === self ? '*this node*' : `*${labelOf(cluster, name)}*`)));
-    const lines = mergeReports(steps, self).flatMap(step => describeStep(step, self, suspected, names));
+    const lines = foldRepeats(mergeReports(steps, self).flatMap(step => describeStep(step, self, suspected, names)));
     if (lastReply && Date.parse(lastReply) < start) {
         lines.unshift({ at: Date.parse(lastReply), text: 'Last reply to this node.' });
     }
-    if (steps.at(-1)?.kind === 'DECLARED_DEAD' && confirmations) {
+    if (steps.at(-1)?.kind === 'DECLARED_DEAD' && confirmations && cluster.others.length) {
         lines.push({ text: confirmationText(confirmations, cluster.others.length) });
     }
     return lines.map(line => ({ ...line, after: line.at === undefined ? undefined : line.at - start }));
+}
+
+/**
+ * Keeps the first of the lines that repeat each other during one failure, and says there how often it came.
+ *
+ * @param {Line[]} lines
+ * @returns {Line[]}
+ */
+function foldRepeats(lines) {
+    let recoveries = 0;
+    const groups = Map.groupBy(lines, ({ color, topic, text }, i) => (color === 'well' ? `${recoveries++} ${i}` : `${recoveries} ${topic ?? text}`));
+    return [...groups.values()].map(all => {
+        const [first] = all;
+        const span = exactDuration((all[all.length - 1].at ?? 0) - (first.at ?? 0));
+        return all.length > 1 ? { ...first, text: `${first.text} This happened ${all.length} times in ${span}.` } : first;
+    });
 }
 
 /**
@@ -79,9 +95,9 @@ export function describeDetection(steps, { cluster, report }, { lastReply, confi
  */
 function confirmationText(confirmations, others) {
     if (confirmations < others) {
-        return `${confirmations} of ${countOf(others, 'other member')} are known to agree.`;
+        return `${confirmations} of ${countOf(others, 'other member')} ${form(confirmations, 'is', 'are')} known to agree.`;
     }
-    return others === 1 ? 'The other member knows.' : `All ${others} other members know.`;
+    return others === 1 ? 'The other member knows.' : `${capitalize(allOf(others, 'other member'))} know.`;
 }
 
 /**
@@ -122,7 +138,7 @@ function describeStep(step, self, suspected, names) {
         case 'SUSPECTED': {
             const others = step.by.filter(name => name !== self);
             return [
-                step.isFirstSuspicion && { at, color: 'caution', text: '*Suspect.* Callers prefer other instances unless it refutes this.' },
+                step.isFirstSuspicion && { at, color: 'caution', isVerdict: true, text: '*Suspect.* Callers prefer other instances unless it refutes this.' },
                 others.length > 0 && { at, text: `${names(others)} got ${whatTheyGot(step.evidence)}.` },
             ].filter(line => line !== false);
         }
@@ -130,8 +146,8 @@ function describeStep(step, self, suspected, names) {
             const reason =
                 step.evidence === 'CONNECTION_REFUSED'
                     ? 'because its process has ended'
-                    : `after ${exactDuration(at - (suspected ?? step).at)} without a reply`;
-            return [{ at, color: 'danger', text: `*Declared dead* by ${names(step.by)}, ${reason}.` }];
+                    : suspected ? `after ${exactDuration(at - suspected.at)} without a reply` : 'because it did not reply';
+            return [{ at, color: 'danger', isVerdict: true, text: `*Declared dead* by ${names(step.by)}, ${reason}.` }];
         }
         case 'REPLY': {
             const path = { UDP: 'by UDP', TCP: 'by TCP', HELPER: 'through another member' }[step.path ?? 'UDP'];
@@ -156,8 +172,8 @@ function describeProbe({ at, millis, attempts, helpers = [], tcp }, names) {
         NO_ANSWER: 'A TCP connection was neither accepted nor refused.',
     }[tcp];
     return [
-        { at: at - millis, text: `*This node* probed it ${times} within ${millis} ms. No reply.` },
-        helpers.length > 0 && { at, text: `${names(helpers)} probed it for this node. No reply.` },
+        { at: at - millis, topic: 'probe', text: `*This node* probed it ${times} within ${millis} ms. No reply.` },
+        helpers.length > 0 && { at, topic: 'helpers', text: `${names(helpers)} probed it for this node. No reply.` },
         connection !== undefined && { at, text: connection },
     ].filter(line => line !== false);
 }

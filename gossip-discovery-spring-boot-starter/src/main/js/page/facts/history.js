@@ -1,22 +1,23 @@
 /* Turns the event log into the entries of the section "Last hour". An entry may stand for several events. */
 
 import { labelOf } from './cluster.js';
+import { eventText } from './events.js';
 import { belongsTo, DEPLOYMENT_KINDS } from './rollouts.js';
 import { problemsOf } from './search.js';
 import { STATES } from './states.js';
-import { duration, exactDuration, HOUR, MINUTE, SECOND } from './text.js';
+import { duration, HOUR, MINUTE, SECOND } from './text.js';
 
-/** @import { FailureEvidence, InstanceStatus, Problem } from '../endpoint.js' */
+/** @import { Problem } from '../endpoint.js' */
 /** @import { AbsentService, Cluster, ClusterEvent, Entry, Instance, Rollout } from '../types.js' */
 
-/** Events of one kind and service become one entry if they follow each other within this time. */
+/** Events that are alike become one entry if they follow each other within this time, with no other of their service between them. */
 const SAME_ENTRY = 10 * SECOND;
 
 /** Instances that start and stop become one entry within this time, as deployments take longer. */
 const SAME_DEPLOYMENT = 2 * MINUTE;
 
 /**
- * The minimum length of a process pause that is worth showing. Shorter pauses are normal, especially during startup.
+ * The minimum length of a pause or an outage that is worth showing. Shorter ones are normal, especially during startup.
  */
 const LONG_PAUSE = SECOND;
 
@@ -25,7 +26,7 @@ const LONG_PAUSE = SECOND;
  *
  * @type {(keyof ClusterEvent)[]}
  */
-const SAME_FIELDS = ['kind', 'service', 'evidence', 'state', 'published'];
+const SAME_FIELDS = ['kind', 'version', 'previousVersion', 'evidence', 'state', 'reason', 'published'];
 
 /**
  * The icon for each kind of event.
@@ -51,13 +52,14 @@ const EVENT_SHAPES = {
     PAUSED: 'frozen',
     SUSPECTED: 'suspect',
     STATUS: 'up',
+    OUTAGE: 'absent',
 };
 
 /**
  * Returns the entries of the last hour, latest first.
  *
  * @param {Cluster} cluster
- * @param {{ instances: Instance[], absent: AbsentService[] } | undefined} found the result of a search, if any
+ * @param {{ instances: Instance[], absent: AbsentService[], events: ClusterEvent[] } | undefined} found the result of a search, if any
  * @param {Rollout[]} rollouts
  * @param {Problem[]} problems
  * @param {number} now
@@ -68,11 +70,14 @@ export function listEntries(cluster, found, rollouts, problems, now) {
     const services = new Set(absent.map(it => it.name));
     const running = new Set(instances.map(it => it.service));
     const names = new Set(instances.map(it => it.member.name));
+    const matching = new Set(found?.events);
     const ejected = new Set(instances.filter(it => it.state === 'EJECTED').map(it => it.member.name));
+    /** @param {ClusterEvent} event */
+    const isAboutFound = ({ member, service = '' }) => (member ? names.has(member) : running.has(service)) || services.has(service);
     const events = cluster.events
         .filter(event => event.at > now - HOUR)
-        .filter(event => !['PAUSED', 'RECOVERED'].includes(event.kind) || (event.millis ?? 0) >= LONG_PAUSE)
-        .filter(({ member, service = '' }) => !found || (member ? names.has(member) : running.has(service)) || services.has(service))
+        .filter(event => !['PAUSED', 'RECOVERED', 'OUTAGE'].includes(event.kind) || (event.millis ?? 0) >= LONG_PAUSE)
+        .filter(event => !found || matching.has(event) || isAboutFound(event))
         // Current ejections are already shown in the section "Not called now".
         .filter(event => event.kind !== 'EJECTED' || !ejected.has(event.member ?? ''))
         // The headline or the section "Problems" tells an outage while it lasts.
@@ -82,7 +87,7 @@ export function listEntries(cluster, found, rollouts, problems, now) {
         ...groupEvents(events).map(group => describeEvents(group, cluster)),
         ...groupNotReplying(instances).map(describeNoReply),
         ...rollouts.map(describeRollout),
-    ].sort((a, b) => b.at - a.at);
+    ].sort((a, b) => (b.until ?? b.at) - (a.until ?? a.at));
 }
 
 /** @param {ClusterEvent[]} events */
@@ -90,18 +95,32 @@ function groupEvents(events) {
     /** @type {ClusterEvent[][]} */
     const groups = [];
     for (const event of events) {
-        const gap = DEPLOYMENT_KINDS.includes(event.kind) ? SAME_DEPLOYMENT : SAME_ENTRY;
-        const group = groups.findLast(others => {
-            const last = others[others.length - 1];
-            return SAME_FIELDS.every(name => last[name] === event[name]) && event.at - last.at <= gap;
-        });
-        if (group) {
-            group.push(event);
+        const latest = groups.findLast(([first]) => first.service === event.service);
+        if (latest && continues(latest, event)) {
+            latest.push(event);
         } else {
             groups.push([event]);
         }
     }
     return groups;
+}
+
+/**
+ * Whether an event belongs to an entry. An entry is about several members once each, or about one member several times.
+ *
+ * @param {ClusterEvent[]} group
+ * @param {ClusterEvent} event
+ */
+function continues(group, event) {
+    const last = group[group.length - 1];
+    const gap = DEPLOYMENT_KINDS.includes(event.kind) ? SAME_DEPLOYMENT : SAME_ENTRY;
+    const members = new Set([...group, event].map(it => it.member)).size;
+    return (
+        event.kind !== 'OUTAGE' &&
+        SAME_FIELDS.every(name => last[name] === event[name]) &&
+        event.at - last.at <= gap &&
+        [1, group.length + 1].includes(members)
+    );
 }
 
 /**
@@ -118,15 +137,15 @@ function groupNotReplying(instances) {
 function describeNoReply(instances) {
     const [first] = instances;
     const times = instances.flatMap(it => it.since ?? []);
-    const entry = { at: Math.min(...times), shape: STATES[first.state].shape };
+    const entry = { at: Math.min(...times), until: Math.max(...times), shape: STATES[first.state].shape };
     if (instances.length === 1) {
         return { ...entry, name: first.label, text: 'stopped replying.', show: first.name };
     }
     const isOneZone = first.zone && instances.every(it => it.zone === first.zone);
-    const spread = duration(Math.max(SECOND, Math.max(...times) - entry.at));
+    const spread = duration(Math.max(SECOND, entry.until - entry.at));
     return {
         ...entry,
-        name: `${instances.length} instances of ${first.service}`,
+        name: groupName(instances.length, first.service),
         text: `${isOneZone ? `in zone ${first.zone} ` : ''}stopped replying within ${spread} of each other.`,
         find: first.service,
     };
@@ -136,23 +155,25 @@ function describeNoReply(instances) {
 function describeRollout({ service, from, to, began, ended, done, total }) {
     const progress = ended ? 'done' : `${done} of ${total} done`;
     const text = `rollout from ${from || 'no version'} to ${to || 'no version'}, ${progress}.`;
-    return { at: began, shape: 'rollout', name: service, text, find: service };
+    return { at: began, until: ended, shape: 'rollout', name: service, text, find: service };
 }
 
 /**
  * @param {ClusterEvent[]} events
  * @param {Cluster} cluster
+ * @returns {Entry}
  */
 function describeEvents(events, cluster) {
     const [first] = events;
     const count = new Set(events.map(event => event.member)).size;
     const wasFrozen = first.kind === 'RECOVERED' && first.evidence === 'FROZEN';
     const state = wasFrozen ? 'FROZEN' : first.state;
-    const text = eventText(events[events.length - 1], cluster);
     const entry = {
-        at: first.at,
+        at: first.kind === 'OUTAGE' ? first.at - (first.millis ?? 0) : first.at,
+        until: events[events.length - 1].at,
+        events,
         shape: state ? STATES[state].shape : EVENT_SHAPES[first.kind],
-        text: `${count > 1 ? plural(text) : text}.`,
+        text: `${eventText(events, cluster)}.${events.length > count ? ` This happened ${events.length} times.` : ''}`,
     };
     if (!first.member) {
         const { service } = first;
@@ -160,108 +181,13 @@ function describeEvents(events, cluster) {
     }
     return count === 1
         ? { ...entry, name: labelOf(cluster, first.member), show: first.member }
-        : { ...entry, name: first.service ? `${count} instances of ${first.service}` : `${count} members`, find: first.service };
-}
-
-/** The words of an event's text that change if it is about several instances. */
-const PLURALS = new Map([
-    ['is', 'are'],
-    ['was', 'were'],
-    ['agrees', 'agree'],
-    ['it is', 'they are'],
-    ['It', 'They'],
-    ['Its process', 'Their processes'],
-    ['Its machine', 'Their machines'],
-    ['its machine still responds', 'their machines still respond'],
-]);
-
-/** @param {string} text */
-function plural(text) {
-    return text.replace(/^(is|was|agrees)\b|\bit is\b|Its process|Its machine|its machine still responds|\bIt\b/g, it => PLURALS.get(it) ?? it);
+        : { ...entry, name: groupName(count, first.service), find: first.service };
 }
 
 /**
- * Returns what happened, without the subject: "died. Its machine stopped replying".
- *
- * @param {ClusterEvent} event
- * @param {Cluster} cluster
+ * @param {number} count at least two
+ * @param {string | undefined} service
  */
-export function eventText(event, cluster) {
-    const time = exactDuration(event.millis ?? 0);
-    switch (event.kind) {
-        case 'STARTED':
-            return `started${aloneText(event, cluster)}`;
-        case 'JOINED':
-            return 'joined';
-        case 'LEFT':
-            return 'stopped';
-        case 'RESTARTED':
-            return [event.version, undefined].includes(event.previousVersion)
-                ? 'restarted'
-                : `restarted with version ${event.version}`;
-        case 'DIED':
-            return `died. ${causeOfDeath(event.evidence)}`;
-        case 'RECOVERED':
-            return `${noReplyText(event.evidence)} for ${time}, then replied`;
-        case 'RETURNED':
-            return `was considered dead for ${time}, then replied`;
-        case 'STATUS':
-            return statusText(event.state);
-        case 'EJECTED':
-            return `${event.reason === 'REFUSED' ? 'refused' : 'failed'} calls from this application`;
-        case 'OUTLIER':
-            return `got fewer calls from this application: ${event.reason}`;
-        case 'CALLS_FAILED':
-            return `had the problem "${event.reason?.replace(/\.$/, '')}"`;
-        case 'PUBLISHED':
-            return `published the event ${event.published}`;
-        case 'DISAGREED':
-            return 'started to disagree with this node';
-        case 'AGREED':
-            return `agrees with this node again, after ${time}`;
-        case 'ISOLATED':
-            return 'got no more replies from any member';
-        case 'RECONNECTED':
-            return `was cut off for ${time}`;
-        case 'PAUSED':
-            return `did not run for ${time}. Check its garbage collection and its CPU`;
-        default:
-            return event.kind.toLowerCase();
-    }
-}
-
-/**
- * Returns how long this node was the only member, if it was the first.
- *
- * @param {ClusterEvent} event
- * @param {Cluster} cluster
- */
-function aloneText(event, { events, members, self }) {
-    const next = events.find(other => other.kind === 'JOINED');
-    const wasFirst = members.every(member => member.started >= self.started);
-    return next && wasFirst && next.at - event.at > 30 * SECOND
-        ? `. No other member for ${duration(next.at - event.at)}`
-        : '';
-}
-
-/** @param {InstanceStatus | undefined} status */
-function statusText(status) {
-    if (status === 'UP') {
-        return 'is up again';
-    }
-    return status === 'DOWN' ? 'reported that it is unhealthy' : 'was taken out of service';
-}
-
-/** @param {FailureEvidence} [evidence] */
-function causeOfDeath(evidence = 'NO_REPLY') {
-    return {
-        CONNECTION_REFUSED: 'Its process ended, its machine still responds',
-        FROZEN: 'It accepted connections but did not reply',
-        NO_REPLY: 'Its machine stopped replying',
-    }[evidence];
-}
-
-/** @param {FailureEvidence} [evidence] */
-function noReplyText(evidence = 'NO_REPLY') {
-    return { CONNECTION_REFUSED: 'refused connections', FROZEN: 'was frozen', NO_REPLY: 'did not reply' }[evidence];
+function groupName(count, service) {
+    return service ? `${count} instances of ${service}` : `${count} members`;
 }

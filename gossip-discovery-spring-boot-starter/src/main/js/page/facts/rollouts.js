@@ -17,11 +17,12 @@ export const DEPLOYMENT_KINDS = ['JOINED', 'LEFT', 'RESTARTED'];
  * Returns the rollouts that began in the last hour.
  *
  * @param {Cluster} cluster
- * @param {Instance[]} instances
+ * @param {string[]} services each is judged by all of its instances, even if a search has found only some
  * @param {number} now
  */
-export function findRollouts(cluster, instances, now) {
-    return byService(instances.filter(it => it.state !== 'DEAD'))
+export function findRollouts(cluster, services, now) {
+    const wanted = new Set(services);
+    return byService(cluster.instances.filter(it => wanted.has(it.service) && it.state !== 'DEAD'))
         .map(([service, all]) => findRollout(service, all, cluster.events))
         .filter(rollout => rollout !== undefined)
         .filter(rollout => rollout.began > now - HOUR);
@@ -59,7 +60,7 @@ function findRollout(service, instances, events) {
         from: earlier[0]?.version ?? versionBefore(replaced[replaced.length - 1]),
         to,
         began,
-        ended: earlier.length ? undefined : Math.max(replaced.at(-1)?.at ?? 0, ...later.map(readyTime)),
+        ended: earlier.length ? undefined : replaced[replaced.length - 1].at,
         done: starts.length,
         total: instances.filter(it => STATES[it.state].isUp).length,
         starts,
@@ -90,6 +91,7 @@ export function belongsTo(event, rollout) {
     return (
         DEPLOYMENT_KINDS.includes(event.kind) &&
         event.service === rollout.service &&
-        event.at >= rollout.began
+        event.at >= rollout.began &&
+        event.at <= (rollout.ended ?? Infinity)
     );
 }

@@ -3,7 +3,7 @@
 import { stateFact } from './states.js';
 
 /** @import { Problem } from '../endpoint.js' */
-/** @import { Instance } from '../types.js' */
+/** @import { ClusterEvent, Instance } from '../types.js' */
 
 /**
  * Returns the instances that match all words of the query.
@@ -19,6 +19,29 @@ export function search(instances, query, names) {
     }
     const services = new Set(names.map(name => name.toLowerCase()));
     return instances.filter(it => words.every(word => matches(it, word, services)));
+}
+
+/**
+ * Returns the events whose member matches all words of the query. They are all that is left of one that has stopped.
+ *
+ * @param {ClusterEvent[]} events
+ * @param {string} query
+ * @param {string[]} names of all services. A word that is one of them matches only that service
+ */
+export function searchEvents(events, query, names) {
+    const words = query.toLowerCase().split(/\s+/).filter(Boolean);
+    const services = new Set(names.map(name => name.toLowerCase()));
+    return events.filter(({ member, service = '', address, version = '' }) => {
+        const text = [service, member, address, version].join(' ').toLowerCase();
+        /** @param {string} word */
+        const isMatch = word => {
+            if (services.has(word)) {
+                return service.toLowerCase() === word;
+            }
+            return word.startsWith('version:') ? `version:${version.toLowerCase()}`.startsWith(word) : text.includes(word);
+        };
+        return member && words.every(isMatch);
+    });
 }
 
 /**
@@ -84,7 +107,7 @@ export function toggleFact(query, fact) {
  */
 export function similarService(services, word) {
     const [best] = services
-        .map(service => ({ service, distance: service.startsWith(word) ? 0 : editDistance(service, word) }))
+        .map(service => ({ service, distance: service.toLowerCase().startsWith(word) ? 0 : editDistance(service.toLowerCase(), word) }))
         .sort((a, b) => a.distance - b.distance);
     return best && best.distance <= Math.max(1, word.length / 3) ? best.service : undefined;
 }

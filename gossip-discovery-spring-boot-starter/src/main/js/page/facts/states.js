@@ -17,8 +17,8 @@ export const STATES = {
     STARTING: { label: 'starting', shape: 'starting', isPlanned: true },
     DRAINING: { label: 'draining', shape: 'draining', isPlanned: true },
     OUT_OF_SERVICE: { label: 'out of service', shape: 'out-of-service', isPlanned: true },
-    UNKNOWN: { label: 'unknown status', shape: 'out-of-service', isPlanned: true },
-    OUTLIER: { label: 'outlier', shape: 'outlier', isUp: true },
+    UNKNOWN: { label: 'unknown status', complement: 'in an unknown status', shape: 'out-of-service', isPlanned: true },
+    OUTLIER: { label: 'outlier', complement: 'an outlier', shape: 'outlier', isUp: true },
     AVOIDED: { label: 'avoided', shape: 'outlier', isUp: true },
     EJECTED: { label: 'ejected', shape: 'ejected' },
     SUSPECT: { label: 'suspect', shape: 'suspect', isNotReplying: true },
@@ -51,13 +51,22 @@ export function shapeOf(instance) {
 }
 
 /**
+ * Returns what follows "is" in a sentence about an instance, such as "up" or "an outlier".
+ *
+ * @param {Instance} instance
+ */
+export function complementOf({ state }) {
+    return STATES[state].complement ?? STATES[state].label;
+}
+
+/**
  * Returns the state and its duration, such as "frozen for 9 s".
  *
  * @param {Instance} instance
  * @param {number} now
  */
 export function stateText(instance, now) {
-    const { label } = STATES[instance.state];
+    const label = complementOf(instance);
     const since = instance.since ?? (instance.state === 'UP' ? instance.started : undefined);
     if (since === undefined) {
         return label;

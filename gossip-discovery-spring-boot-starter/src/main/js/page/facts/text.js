@@ -87,6 +87,27 @@ export function countOf(number, noun) {
 }
 
 /**
+ * Returns "the only instance", "both instances" or "all 3 instances".
+ *
+ * @param {number} number at least one
+ * @param {string} noun
+ */
+export function allOf(number, noun) {
+    return [`the only ${noun}`, `both ${noun}s`][number - 1] ?? `all ${countOf(number, noun)}`;
+}
+
+/**
+ * Returns the form of a word or a phrase that fits a number.
+ *
+ * @param {number} number
+ * @param {string} one
+ * @param {string} many
+ */
+export function form(number, one, many) {
+    return number === 1 ? one : many;
+}
+
+/**
  * Returns a number for the beginning of a sentence: "Four", but "24".
  *
  * @param {number} number

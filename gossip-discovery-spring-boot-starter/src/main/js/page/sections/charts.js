@@ -114,7 +114,7 @@ export function drawCharts(view, graph, instances) {
 function listMarks({ cluster, service, now }, instances) {
     const deaths = cluster.events.filter(it => it.kind === 'DIED' && isSameName(it.service ?? '', service));
     return [
-        ...findRollouts(cluster, instances, now).map(it => ({ at: it.began, shape: 'rollout', text: `rollout to ${it.to}` })),
+        ...findRollouts(cluster, instances.map(it => it.service), now).map(it => ({ at: it.began, shape: 'rollout', text: `rollout to ${it.to}` })),
         ...deaths.map(it => ({ at: it.at, shape: 'dead', text: `${it.member} died` })),
     ].sort((a, b) => a.at - b.at);
 }

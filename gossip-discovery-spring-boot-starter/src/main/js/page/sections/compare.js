@@ -1,6 +1,6 @@
 /* The section "Compare": which members have the same view as this node, and the settings of all members. */
 
-import { countOf } from '../facts/text.js';
+import { allOf, capitalize, countOf, form } from '../facts/text.js';
 import { html } from '../lib/draw.js';
 import { drawSettings, namesOf } from './settings.js';
 
@@ -35,9 +35,9 @@ function agreementText({ cluster, report }) {
     }
     const same = others.filter(member => member.agrees).length;
     if (same < others.length) {
-        return `${same} of ${countOf(others.length, 'other member')} are known to have the same view.`;
+        return `${same} of ${countOf(others.length, 'other member')} ${form(same, 'is', 'are')} known to have the same view.`;
     }
     return same === 1
         ? 'The other member has the same view as this node.'
-        : `All ${countOf(same, 'other member')} have the same view as this node.`;
+        : `${capitalize(allOf(same, 'other member'))} have the same view as this node.`;
 }

@@ -2,7 +2,7 @@
 
 import { hasNoSubstitute } from '../facts/absent.js';
 import { shapeOf, stateFact, STATES } from '../facts/states.js';
-import { countOf } from '../facts/text.js';
+import { allOf, capitalize, countOf } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 
 /** @import { Cluster, Report, View } from '../types.js' */
@@ -52,5 +52,5 @@ function agreementText({ live, others }, { self }) {
         return `${countOf(disagreeing, 'member')} ${disagreeing === 1 ? 'disagrees' : 'disagree'}`;
     }
     const doAgree = others.length > 0 && !self.isolatedSince && others.every(member => member.agrees);
-    return doAgree ? `All ${countOf(live.length, 'member')} agree` : '';
+    return doAgree ? `${capitalize(allOf(live.length, 'member'))} agree` : '';
 }

@@ -32,10 +32,11 @@ export function drawLastHour(view) {
 }
 
 /** @param {Entry} entry */
-function drawEntry({ at, shape, name, text, show, find }) {
+function drawEntry({ at, until = at, shape, name, text, show, find }) {
+    const span = [...new Set([at, until].map(clock))].join('–');
     return html`
-        <li key=${`${at} ${name}`} class="clickable" data-show=${show} data-query=${find}>
-            <span class="what">${drawShape(shape)}<time>${clock(at)}</time></span>
+        <li key=${`${at} ${name} ${shape}`} class="clickable" data-show=${show} data-query=${find}>
+            <span class="what">${drawShape(shape)}<time>${span}</time></span>
             <span class="why"><button class="plain">${name}</button> ${text}</span>
         </li>`;
 }

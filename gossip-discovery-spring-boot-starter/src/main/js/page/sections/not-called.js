@@ -4,7 +4,7 @@ import { absentReason, absentState, hasNoSubstitute } from '../facts/absent.js';
 import { isSameName } from '../facts/call-graph.js';
 import { byService } from '../facts/cluster.js';
 import { reasonText, RECENT_DEATH, stateFact, STATES } from '../facts/states.js';
-import { countOf } from '../facts/text.js';
+import { countOf, form } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 
 /** @import { Instance, View } from '../types.js' */
@@ -63,7 +63,7 @@ function listAbsent({ absent, problems }) {
         .slice(0, MAX_LINES)
         .map(it => ({ name: it.name, shape: absentState(it).shape, text: absentReason(it), who: BY_ALL, find: it.name }));
     const rest = all.slice(MAX_LINES);
-    const more = { name: `${rest.length} more`, text: 'Have no instance. See the services above.', who: BY_ALL };
+    const more = { name: `${rest.length} more`, text: `${form(rest.length, 'Has', 'Have')} no instance. See the services above.`, who: BY_ALL };
     return rest.length ? [...lines, { ...more, shape: absentState(rest[0]).shape }] : lines;
 }
 

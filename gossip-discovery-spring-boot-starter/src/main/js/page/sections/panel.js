@@ -3,8 +3,8 @@
 import { pageOf, whereToLook, whoIsAffected } from '../facts/advice.js';
 import { servedText } from '../facts/calls.js';
 import { describeDetection, findPhases, sinceLastRecovery } from '../facts/detection.js';
-import { eventText } from '../facts/history.js';
-import { reasonText, shapeOf, STATES, stateText } from '../facts/states.js';
+import { eventText } from '../facts/events.js';
+import { complementOf, reasonText, shapeOf, STATES, stateText } from '../facts/states.js';
 import { clockWithSeconds, duration, exactDuration, SECOND } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 
@@ -15,7 +15,7 @@ export function drawPanel(view) {
     if (!view.shown) {
         return null;
     }
-    const { it, title, subtitle, affected, hints, phases, steps, facts } = explain(view);
+    const { it, title, subtitle, verdict, affected, hints, phases, steps, facts } = explain(view);
     return html`
         <aside aria-labelledby="panel-title">
             <div>
@@ -26,6 +26,7 @@ export function drawPanel(view) {
                 </header>
                 <h2 id="panel-title" tabindex="-1">${title}</h2>
                 <p class="soft">${subtitle}</p>
+                ${verdict && html`<p class="verdict">${drawText(verdict)}</p>`}
                 ${affected && html`<h3>Who is affected</h3><p>${affected}</p>`}
                 ${hints.length > 0 && drawHints(hints)}
                 ${steps.length > 0 && html`
@@ -64,13 +65,16 @@ function explain(view) {
         .filter(step => !step.earlier)
         .map(step => ({ ...step, at: Date.parse(step.at), millis: step.millis ?? 0, by: step.by ?? [] }));
     const steps = STATES[it.state].isUp ? all : sinceLastRecovery(all);
+    const lines = describeDetection(steps, view, explanation);
+    const isSilent = STATES[it.state].isNotReplying || it.state === 'DEAD';
     return {
         it,
-        ...headline(it, steps, now),
+        ...headline(it, steps, view),
+        verdict: (isSilent && lines.findLast(line => line.isVerdict)?.text) || '',
         affected: whoIsAffected(it, cluster, explanation?.calls),
         hints: it.state === 'UP' ? [] : whereToLook(it, view, steps),
         phases: findPhases(it, steps, now),
-        steps: describeDetection(steps, view, explanation),
+        steps: lines,
         facts: listFacts(it, now),
     };
 }
@@ -82,8 +86,9 @@ function explain(view) {
 function explainFormerMember(name, cluster) {
     const event = cluster.events.findLast(other => other.member === name);
     return {
-        title: event ? `${name} ${eventText(event, cluster)}.` : `${name} is not known.`,
+        title: event ? `${name} ${eventText([event], cluster)}.` : `${name} is not known.`,
         subtitle: 'It is no longer a member.',
+        verdict: '',
         affected: '',
         hints: [],
         phases: [],
@@ -95,12 +100,15 @@ function explainFormerMember(name, cluster) {
 /**
  * @param {Instance} it
  * @param {Step[]} steps
- * @param {number} now
+ * @param {View} view
  */
-function headline(it, steps, now) {
+function headline(it, steps, { now, isStale }) {
+    if (it.state !== 'DEAD' && isStale) {
+        return { title: `${it.label} was ${complementOf(it)} at ${clockWithSeconds(now)}.`, subtitle: 'Nothing later is known.' };
+    }
     if (it.state !== 'DEAD') {
         return {
-            title: `${it.label} is ${STATES[it.state].label}.`,
+            title: `${it.label} is ${complementOf(it)}.`,
             subtitle: it.state === 'UP' && !it.reason ? `It has been ${stateText(it, now)}.` : reasonText([it], now),
         };
     }
@@ -194,9 +202,10 @@ function drawValue(value) {
  * @param {View} view
  */
 export function explanationAsText(view) {
-    const { title, subtitle, affected, hints, steps, facts } = explain(view);
+    const { title, subtitle, verdict, affected, hints, steps, facts } = explain(view);
     const lines = [
         `${title} ${subtitle}`,
+        verdict,
         affected,
         ...hints.filter(hint => hint.isCause).map(({ text }) => `Check: ${text}`),
         ...steps.map(({ after, text }) => `${stepTime(after).padStart(8)}  ${text}`),

@@ -1,7 +1,7 @@
 /* Presents the node's diagnosis. The section "Problems" has the entries that the headline does not tell. */
 
 import { isAboutCalls } from '../facts/call-graph.js';
-import { capitalize, clock, listOf } from '../facts/text.js';
+import { capitalize, clock, form, listOf } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 import { MAX_LINES } from './not-called.js';
 
@@ -52,7 +52,7 @@ export function drawProblems({ problems, cluster }, told) {
                         <span class="who">${it.severity === 'CRITICAL' && isAboutCalls(it) && 'affects calls now'}</span>
                     </li>`)}
             </ul>
-            ${rest.length > shown.length && html`<p class="soft">${rest.length - shown.length} more. The search finds them.</p>`}
+            ${rest.length > shown.length && html`<p class="soft">${rest.length - shown.length} more. The search finds ${form(rest.length - shown.length, 'it', 'them')}.</p>`}
         </section>`;
 }
 

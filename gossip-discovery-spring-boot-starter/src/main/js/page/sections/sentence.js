@@ -3,9 +3,10 @@
 import { absentState } from '../facts/absent.js';
 import { measuredText } from '../facts/call-graph.js';
 import { byService, callable, labelOf } from '../facts/cluster.js';
-import { similarService } from '../facts/search.js';
+import { eventText } from '../facts/events.js';
+import { search, similarService } from '../facts/search.js';
 import { STATES, stateText } from '../facts/states.js';
-import { clock, clockWithSeconds, countOf, duration, listOf, SECOND } from '../facts/text.js';
+import { allOf, capitalize, clock, clockWithSeconds, countOf, duration, form, listOf, SECOND } from '../facts/text.js';
 import { html } from '../lib/draw.js';
 import { headlineOf } from './problems.js';
 
@@ -40,17 +41,19 @@ export function findSentence(view) {
 }
 
 /** @param {View} view */
-function noConnection({ failedSince, failure, now }) {
-    if (failedSince === undefined || now - failedSince < 3 * SECOND) {
-        return undefined;
-    }
-    const age = now - failedSince;
+function noConnection(view) {
+    const fact = `No ${view.failure && 'usable '}reply from this node since ${clockWithSeconds(view.now)}.`;
+    return view.isStale ? { fact, effect: ageText(view), isAlarm: true } : undefined;
+}
+
+/**
+ * Says how old a stale page is, and why if that is known.
+ *
+ * @param {View} view
+ */
+export function ageText({ age, failure }) {
     const step = age < 10 * SECOND ? SECOND : 10 * SECOND; // screen readers should not read a new age each second
-    return {
-        fact: `No reply from this node since ${clockWithSeconds(failedSince)}.`,
-        effect: `${failure && `${failure} `}This page is ${duration(age - (age % step))} old.`,
-        isAlarm: true,
-    };
+    return `${failure && `${failure} `}This page is ${duration(age - (age % step))} old.`;
 }
 
 /** @param {View} view */
@@ -79,9 +82,8 @@ function allWell({ cluster, report }) {
         };
     }
     const up = services.filter(([, all]) => all.some(it => STATES[it.state].isUp)).length;
-    const count = up === services.length ? allOf(up) : `${up} of ${services.length}`;
     return {
-        fact: services.length === 1 && up ? `${services[0][0]} is up.` : `${count} services ${up === 1 ? 'is' : 'are'} up.`,
+        fact: services.length === 1 ? `${services[0][0]} is ${up ? 'up' : 'not up'}.` : upText(up, services.length, 'service'),
         effect: services.every(([, all]) => callable(all).length)
             ? checkedText(cluster, report)
             : 'This application calls no instance of some services.',
@@ -97,19 +99,27 @@ function allWell({ cluster, report }) {
 function checkedText(cluster, { callGraph }) {
     const all = cluster.instances.filter(it => it.service && it.state !== 'DEAD');
     const up = all.filter(it => STATES[it.state].isUp).length;
-    const count = up === all.length ? `${allOf(up)} instances` : `${up.toLocaleString('en')} of ${countOf(all.length, 'instance')}`;
-    return measuredText(callGraph, cluster) || (all.length > 1 ? `${count} ${up === 1 ? 'is' : 'are'} up.` : '');
+    return measuredText(callGraph, cluster) || (all.length > 1 ? upText(up, all.length, 'instance') : '');
 }
 
-/** @param {number} count at least two */
-function allOf(count) {
-    return count === 2 ? 'Both' : `All ${count.toLocaleString('en')}`;
+/**
+ * Returns "Both services are up." or "1 of 3 instances in zone b is up."
+ *
+ * @param {number} up
+ * @param {number} all
+ * @param {string} noun
+ * @param {string} [where]
+ */
+function upText(up, all, noun, where = '') {
+    const count = up === all ? capitalize(allOf(all, noun)) : `${up.toLocaleString('en')} of ${countOf(all, noun)}`;
+    return `${count}${where} ${form(up, 'is', 'are')} up.`;
 }
 
 /** @param {View} view */
-function searchResult({ cluster, instances, absent, query, now }) {
+function searchResult(view) {
+    const { instances, absent, query, now } = view;
     if (!instances.length) {
-        return absent.length ? { fact: `${absent[0].name}: ${absentState(absent[0]).text}.` } : nothingFound(cluster, query);
+        return absent.length ? { fact: `${absent[0].name}: ${absentState(absent[0]).text}.` } : nothingFound(view);
     }
     const [first] = instances;
     if (instances.length === 1) {
@@ -123,22 +133,22 @@ function searchResult({ cluster, instances, absent, query, now }) {
     }
     const up = instances.filter(it => STATES[it.state].isUp).length;
     const zone = query.match(/\bzone:(\S+)/)?.[1];
-    const count = up === instances.length ? allOf(up) : `${up} of ${instances.length}`;
-    return { fact: `${count}${zone ? ` in zone ${zone}` : ''} ${up === 1 ? 'is' : 'are'} up.` };
+    return { fact: upText(up, instances.length, 'instance', zone ? ` in zone ${zone}` : '') };
 }
 
-/**
- * @param {Cluster} cluster
- * @param {string} query
- */
-function nothingFound(cluster, query) {
-    const word = query.split(/\s+/).find(it => it && !it.includes(':'));
-    if (!word) {
-        return { fact: 'No instance matches.', effect: '' };
+/** @param {View} view */
+function nothingFound({ cluster, query, events }) {
+    const last = events.at(-1);
+    if (last) {
+        return { fact: 'No running instance matches.', effect: `At ${clock(last.at)}, ${last.member} ${eventText([last], cluster)}.` };
     }
-    const similar = similarService(cluster.services, word.toLowerCase());
+    const names = cluster.services.map(name => name.toLowerCase());
+    const word = query
+        .split(/\s+/)
+        .find(it => it && !it.includes(':') && !names.includes(it.toLowerCase()) && !search(cluster.instances, it, []).length);
+    const similar = word && similarService(cluster.services, word.toLowerCase());
     return {
-        fact: `No service is called "${word}".`,
+        fact: 'No instance matches.',
         effect: similar && html`Did you mean <button class="link" data-query=${similar}>${similar}</button>?`,
     };
 }

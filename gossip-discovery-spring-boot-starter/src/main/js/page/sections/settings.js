@@ -1,6 +1,6 @@
 /* Part of the section "Compare": which members have another version or setting. Read on request. */
 
-import { clock, compareNames, countOf, listOf } from '../facts/text.js';
+import { allOf, clock, compareNames, countOf, listOf } from '../facts/text.js';
 import { html } from '../lib/draw.js';
 
 /** @import { SettingsComparison } from '../endpoint.js' */
@@ -29,7 +29,7 @@ function settingsText(cluster, { answer, at }) {
         return 'Asking all members…';
     }
     const { members, missing, common, differences } = answer;
-    const all = `${missing.length ? '' : 'all '}${countOf(members.length, 'member')}`;
+    const all = (missing.length ? countOf : allOf)(members.length, 'member');
     const result = differences.length ? 'these differed.' : `${all} had version ${common.version} and the same settings.`;
     const silent = missing.length ? ` No answer from ${namesOf(cluster, missing)}.` : '';
     return `At ${clock(at)}, ${result}${silent}`;

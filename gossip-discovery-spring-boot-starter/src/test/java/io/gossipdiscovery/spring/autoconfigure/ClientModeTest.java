@@ -75,6 +75,24 @@ class ClientModeTest {
     }
 
     @Test
+    void aClientMeasuresTheOutageOfAServiceThatItCalls() {
+        applications.start("gateway");
+        ConfigurableApplicationContext orders = applications.start("orders");
+        ConfigurableApplicationContext shop = startClient(Listener.class);
+        Applications.call(shop, "orders");
+
+        orders.close();
+
+        await().atMost(LIMIT).untilAsserted(() -> {
+            assertThatThrownBy(() -> Applications.call(shop, "orders"));
+            assertThat(shop.getBean(MeterRegistry.class)
+                            .get("gossip.outage.seconds")
+                            .gauges())
+                    .anyMatch(it -> it.value() > 0 && "orders".equals(it.getId().getTag("gossip.service")));
+        });
+    }
+
+    @Test
     void theListOutlivesTheOnlySeedAndItsReplacementThatHasNotJoined(@TempDir Path directory, CapturedOutput output)
             throws Exception {
         ConfigurableApplicationContext seed = applications.start("gateway");

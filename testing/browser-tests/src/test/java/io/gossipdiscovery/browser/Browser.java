@@ -138,6 +138,22 @@ final class Browser implements AutoCloseable {
         driver.findElement(By.cssSelector(selector)).click();
     }
 
+    void back() {
+        driver.navigate().back();
+    }
+
+    void run(String script) {
+        driver.executeScript(script);
+    }
+
+    /** Returns whether an element is in the window, and nothing covers it. */
+    boolean isInSight(String selector) {
+        return Boolean.TRUE.equals(driver.executeScript("""
+                const element = document.querySelector(arguments[0]);
+                const { x, y, width, height } = element.getBoundingClientRect();
+                return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));""", selector));
+    }
+
     /** Types into the search field of the page. */
     void search(String text) {
         driver.findElement(By.name("q")).sendKeys(Keys.chord(Keys.CONTROL, "a"), text);

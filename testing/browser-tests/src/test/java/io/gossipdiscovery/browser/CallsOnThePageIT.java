@@ -180,7 +180,7 @@ class CallsOnThePageIT {
         browser.click("h1 button");
         browser.await("aside", "The log of stock-3");
         browser.search("stock");
-        browser.await("h1", "All 4 are up.");
+        browser.await("h1", "All 4 instances are up.");
         assertThat(browser.consoleMessages()).isEmpty();
         assertThat(browser.requests())
                 .isNotEmpty()
@@ -228,7 +228,7 @@ class CallsOnThePageIT {
         assertThat(browser.text("body")).doesNotContain("incomplete", "unknown", "No requests");
 
         cluster.keepCallingFrom("shop-1", "orders", "");
-        browser.await("h1", "counted requests failed in the last minute.");
+        browser.await("h1", "counted requests to ");
         browser.await(".traffic[data-service='orders']", "from members with the module only");
         save("mixed", "body", ".last-hour");
 

@@ -118,6 +118,16 @@ final class Cluster implements AutoCloseable {
                         "--gossip.discovery.join.timeout=0s");
     }
 
+    /** Returns the filter in front of the application. */
+    Doorkeeper doorkeeper() {
+        return application.getBean(Doorkeeper.class);
+    }
+
+    /** Stops the application that serves the page. */
+    void stopApplication() {
+        application.close();
+    }
+
     /** Returns the URL of a path of the application. */
     String url(String path) {
         String port = application.getEnvironment().getRequiredProperty("local.server.port");
@@ -420,7 +430,7 @@ final class Cluster implements AutoCloseable {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
-    @Import(LargeClusterController.class)
+    @Import({LargeClusterController.class, Doorkeeper.class})
     static class Application {
         @Bean
         InstanceFilter filter() {

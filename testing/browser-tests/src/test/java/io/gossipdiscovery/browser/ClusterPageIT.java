@@ -82,7 +82,7 @@ class ClusterPageIT {
         save("table");
 
         browser.click(".services [data-query='stock']");
-        browser.await("h1", "Both are up.");
+        browser.await("h1", "Both instances are up.");
         browser.click(".large-tiles [data-show='stock-2']");
         browser.await("aside", "stock-2 is up.");
         assertThat(browser.text("body")).doesNotContainPattern(ABOUT_REQUESTS).doesNotContain("gossip-discovery-calls");
@@ -116,7 +116,7 @@ class ClusterPageIT {
         cluster.awaitCallable(3);
         browser.open(cluster.url("/actuator/gossip"));
         browser.await(".counts", "3 up");
-        browser.await("#compare + div", "All 2 other members have the same view");
+        browser.await("#compare + div", "Both other members have the same view");
         browser.click("[data-settings]");
         browser.await("#compare + div", "all 3 members had version");
 

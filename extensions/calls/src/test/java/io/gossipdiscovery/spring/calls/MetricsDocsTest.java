@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.applications.Applications;
 import io.gossipdiscovery.internal.catalog.ServiceAnswers.Failure;
+import io.gossipdiscovery.internal.report.diagnosis.Alarm;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
 import io.gossipdiscovery.spring.internal.node.ClientNode;
@@ -111,8 +112,9 @@ class MetricsDocsTest {
         String name = label.group(1);
         for (String value : label.group(2).split("\\|")) {
             // The series of an entry of the diagnosis exists only while the entry does.
-            boolean isEntry = metric.equals("gossip_diagnosis")
-                    && Stream.of(ProblemKind.values()).anyMatch(it -> it.name().equalsIgnoreCase(value));
+            boolean isEntry = metric.matches("gossip_diagnosis|gossip_service_problems")
+                    && Stream.of(name.equals("reason") ? Alarm.Reason.values() : ProblemKind.values())
+                            .anyMatch(it -> it.name().equalsIgnoreCase(value));
             boolean isUnresponsive = metric.equals("gossip_unresponsive_instances")
                     && (name.equals("address")
                             || Stream.of(Failure.values())
