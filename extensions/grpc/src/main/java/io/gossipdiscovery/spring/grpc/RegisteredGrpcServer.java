@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.grpc;
 
+import java.util.Optional;
 import io.gossipdiscovery.grpc.internal.GrpcPort;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -28,23 +29,27 @@ final class RegisteredGrpcServer implements RegisteredServer, Ordered, AopInfras
 
     @Override
     public Instance customize(Instance instance) {
-        for (GrpcServerLifecycle server :
-                context.getBeansOfType(GrpcServerLifecycle.class).values()) {
-            // Skip in-process servers and those on a Unix domain socket, which have no port.
-            if (server.isRunning() && server.getPort() > 0) {
-                Binder.get(context.getEnvironment())
-                        .bind(ADDRESS, InetAddress.class)
-                        .ifBound(it -> context.getBean(OwnInstance.class)
-                                .requireReachable(instance, ADDRESS, Address.of(it, 1)));
-                return GrpcPort.addTo(instance, server.getPort(), hasTls());
-            }
-        }
+        Optional<Integer> port = port();
+if (port.isPresent()) {
+return GrpcPort.addTo(instance, port.get(), hasTls());
+}
         return instance.port() > 0 && isServlet()
                 ? GrpcPort.addTo(instance, instance.port(), instance.secure())
                 : instance;
     }
 
-    /** Runs first, so that the customizers of the application see the port. */
+    @Override
+public Optional<String> addressProperty() {
+return port().map(any -> ADDRESS);
+}
+
+/** In-process servers and those on a Unix domain socket have no port. */
+private Optional<Integer> port() {
+return context.getBeansOfType(GrpcServerLifecycle.class).values().stream()
+.filter(it -> it.isRunning() && it.getPort() > 0).map(GrpcServerLifecycle::getPort).findFirst();
+}
+
+/** Runs first, so that the customizers of the application see the port. */
     @Override
     public int getOrder() {
         return HIGHEST_PRECEDENCE;

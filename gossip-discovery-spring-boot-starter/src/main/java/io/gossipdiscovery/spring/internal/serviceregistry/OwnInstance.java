@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.internal.serviceregistry;
 
+import io.gossipdiscovery.spring.serviceregistry.RegisteredServer;
+import java.net.InetAddress;
 import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.model.Address;
@@ -141,9 +143,13 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
             instance = given.port() > 0 ? given : given.withPort(server.port());
         }
         started = instance;
-        instance = complete(instance);
-        requireReachable(instance, "server.address", server.address());
-        return instance;
+        Instance whole = complete(instance);
+requireReachable(whole, "server.address", server.address());
+for (RegisteredServer other : context.getBeanProvider(RegisteredServer.class)) {
+other.addressProperty().ifPresent(property -> Binder.get(context.getEnvironment()).bind(property, InetAddress.class)
+.ifBound(it -> requireReachable(whole, property, Address.of(it, 1))));
+}
+return whole;
     }
 
     /** Builds the metadata of the running instance again, from changed properties. */
@@ -194,7 +200,7 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
      *
      * @param own the address from the server's property, or null if the server listens on all addresses
      */
-    public synchronized void requireReachable(Instance instance, String property, @Nullable Address own) {
+    private void requireReachable(Instance instance, String property, @Nullable Address own) {
         Address self = node.address();
         boolean isChosen = !isFromProperties
                 || StringUtils.hasText(Binder.get(context.getEnvironment())

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -76,7 +77,10 @@ class SwitchedOffTest {
             Class<?> type = on.getType(name);
             if (type != null && type.getName().startsWith("io.gossipdiscovery.")) {
                 injectable.add(type);
-                injectable.addAll(ClassUtils.getAllInterfacesForClassAsSet(type));
+                for (Class<?> it : ClassUtils.getAllInterfacesForClassAsSet(type)) {
+injectable.add(it);
+injectable.addAll(List.of(it.getInterfaces()));
+}
             }
         }
         injectable.removeIf(
