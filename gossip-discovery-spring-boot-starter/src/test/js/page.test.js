@@ -155,7 +155,7 @@ test('each view of an old answer says how old it is, and its clock stands still'
     forEachView((_, page) => {
         const [earlier, later] = [40_000, 50_000].map(age => textOf(drawPage(viewOf(page, age), true)));
         assert.match(earlier, /Not live\. This page is 40 s old\./);
-        assert.doesNotMatch(earlier, /Live, | is up\./);
+        assert.doesNotMatch(earlier, /Live, | is up\.|can be called/);
         assert.equal(later, earlier.replaceAll('This page is 40 s', 'This page is 50 s'));
         assert.equal(viewOf(page, 40_000).now, NOW);
     });

@@ -71,8 +71,9 @@ function explain(view) {
         it,
         ...headline(it, steps, view),
         verdict: (isSilent && lines.findLast(line => line.isVerdict)?.text) || '',
-        affected: whoIsAffected(it, cluster, explanation?.calls),
-        hints: it.state === 'UP' ? [] : whereToLook(it, view, steps),
+        // These two are about the present, which a stale page does not know.
+        affected: view.isStale ? '' : whoIsAffected(it, cluster, explanation?.calls),
+        hints: it.state === 'UP' || view.isStale ? [] : whereToLook(it, view, steps),
         phases: findPhases(it, steps, now),
         steps: lines,
         facts: listFacts(it, now),

@@ -26,9 +26,11 @@ class SearchOnThePageIT {
     @Test
     void aSearchFollowsAnInstanceOfTheOlderVersionThroughARollout() {
         cluster.start("orders", "1.0", 1, 2);
+        browser.open(cluster.url("/actuator/gossip"));
+        // Versions that start at the same time are no rollout.
+        browser.await("h1", "All 3 instances are up.");
         cluster.start("orders", "2.0", 3, 3);
         cluster.announce("orders-3", InstanceStatus.STARTING);
-        browser.open(cluster.url("/actuator/gossip"));
         browser.await("h1", "orders rollout to 2.0: 0 of 2 done.");
 
         browser.click("[data-fact='state:up']");
