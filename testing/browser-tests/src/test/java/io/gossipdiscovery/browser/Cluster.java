@@ -123,8 +123,9 @@ final class Cluster implements AutoCloseable {
         return application.getBean(Doorkeeper.class);
     }
 
-    /** Stops the application that serves the page. */
+    /** Stops the application that serves the page. As after a kill, the page sees no step of the shutdown. */
     void stopApplication() {
+        doorkeeper().answer(Doorkeeper.Answer.BAD_GATEWAY);
         application.close();
     }
 

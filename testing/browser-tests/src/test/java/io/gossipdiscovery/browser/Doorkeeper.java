@@ -16,6 +16,7 @@ class Doorkeeper implements Filter {
 
     enum Answer {
         PASS,
+        BAD_GATEWAY,
         UNAUTHORIZED,
         FORBIDDEN,
         LOGIN_FORM,
@@ -40,6 +41,7 @@ class Doorkeeper implements Filter {
         CompletableFuture<Void> end = changed;
         switch (answer) {
             case PASS -> chain.doFilter(request, response);
+            case BAD_GATEWAY -> response.setStatus(502);
             case UNAUTHORIZED -> response.setStatus(401);
             case FORBIDDEN -> response.setStatus(403);
             case LOGIN_FORM -> {
