@@ -51,11 +51,12 @@ class IncidentsIT extends GuideWalkthrough {
     }
 
     @Test
-    void aWrongKeyAndBlockedUdpAreEachNamedOnce() {
+    void aWrongKeyAnotherClusterNameAndBlockedUdpAreEachNamedOnce() {
         Server stranger =
                 start("billing", "10.0.0.13", "gossip.discovery: {cluster: other, security.key-file: wrong.key}");
         Server wrong = start("stock", "10.0.0.12", "gossip.discovery.security.key-file: wrong.key");
-        awaitDiagnosis("[\"A program at 10.0.0.12 keeps sending packets with a wrong key or none.\"]");
+        awaitDiagnosis("[\"A program at 10.0.0.12 keeps sending packets with a wrong key or none.\","
+                + "\"A program at 10.0.0.13 keeps sending packets with another cluster name.\"]");
         wrong.stop();
         stranger.stop();
         awaitDiagnosis("[]");
