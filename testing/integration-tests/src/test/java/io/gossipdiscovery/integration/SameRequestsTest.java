@@ -111,7 +111,8 @@ class SameRequestsTest {
                 parts.add(outer.getDelegate());
             }
         }
-        return parts.stream().map(it -> it.getClass().getName()).toList();
+        // The filter of WebClient has a proxy, which only keeps a malformed cookie from failing the call.
+        return parts.stream().map(it -> ClassUtils.getUserClass(it).getName()).toList();
     }
 
     @Test

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Tag;
 class UnresponsiveInstanceTest {
     private static final double RATE = 20;
     private static final double FIVE_MINUTES = 300;
-    private static final IntFunction<End> FAST = any -> End.FAST;
 
     /** A deadlock with and without a read timeout, a wrong port, a cut link, and an expired certificate. */
     private static final List<End> FAULTS = List.of(
@@ -40,12 +39,12 @@ class UnresponsiveInstanceTest {
         End fault = run.dice.oneOf(FAULTS);
         Program faulty = run.program(1);
         boolean isRegular = run.dice.chance(0.5);
-        run.run(RATE, isRegular, 5, FAST);
+        run.run(RATE, isRegular, 5, any -> End.FAST);
 
         run.faults.put(faulty, fault);
-        List<Call> early = run.run(RATE, isRegular, 29, FAST);
+        List<Call> early = run.run(RATE, isRegular, 29, any -> End.FAST);
         assertThat(run.everReported).isEmpty();
-        List<Call> late = run.run(RATE, isRegular, FIVE_MINUTES - 29, FAST);
+        List<Call> late = run.run(RATE, isRegular, FIVE_MINUTES - 29, any -> End.FAST);
 
         assertThat(share(Stream.concat(early.stream(), late.stream()).toList(), faulty))
                 .as("%s", fault)
@@ -63,8 +62,8 @@ class UnresponsiveInstanceTest {
         });
 
         run.faults.clear();
-        run.run(RATE, isRegular, 15, FAST);
-        assertThat(share(run.run(RATE, isRegular, 5, FAST), faulty)).isCloseTo(1 / 3.0, within(0.02));
+        run.run(RATE, isRegular, 15, any -> End.FAST);
+        assertThat(share(run.run(RATE, isRegular, 5, any -> End.FAST), faulty)).isCloseTo(1 / 3.0, within(0.02));
         assertThat(run.caller.reported).isEmpty();
     }
 
@@ -86,7 +85,7 @@ class UnresponsiveInstanceTest {
     /** Mixes some kinds of requests, at random or in a fixed order, which round robin may always send to one instance. */
     private static IntFunction<End> requests(Dice dice) {
         List<IntFunction<End>> kinds = List.of(
-                FAST,
+                any -> End.FAST,
                 any -> new End(Kind.ANSWER, dice.logNormal(0.5, 1)),
                 any -> new End(Kind.ANSWER, 30),
                 any -> new End(Kind.ANSWER, dice.uniform(0, 120)),
@@ -116,13 +115,13 @@ class UnresponsiveInstanceTest {
 
     private static long lostCalls(long seed, End end, Result port) {
         CallingRun run = new CallingRun(seed, 3);
-        run.run(RATE, true, run.dice.uniform(3, 5), FAST);
+        run.run(RATE, true, run.dice.uniform(3, 5), any -> End.FAST);
         Program lost = run.program(1);
         run.world.platform.kill(run.instances.get(1), true);
         lost.port = port;
         run.faults.put(lost, end);
 
-        long failed = count(run.run(RATE, true, FIVE_MINUTES, FAST), lost);
+        long failed = count(run.run(RATE, true, FIVE_MINUTES, any -> End.FAST), lost);
         assertThat(run.caller.list()).hasSize(2);
         return failed;
     }
@@ -131,10 +130,10 @@ class UnresponsiveInstanceTest {
     void anInstanceWhoseNodeIsSilentKeepsItsShareForNinetySeconds(long seed) {
         CallingRun run = new CallingRun(seed, 3);
         run.world.cluster.network().isolate(run.instances.get(1).index);
-        run.run(RATE, false, 20, FAST);
+        run.run(RATE, false, 20, any -> End.FAST);
 
-        assertThat(share(run.run(RATE, false, 65, FAST), run.program(1))).isCloseTo(1 / 3.0, within(0.02));
-        run.run(RATE, false, 20, FAST);
+        assertThat(share(run.run(RATE, false, 65, any -> End.FAST), run.program(1))).isCloseTo(1 / 3.0, within(0.02));
+        run.run(RATE, false, 20, any -> End.FAST);
         assertThat(run.caller.list()).doesNotContain(run.program(1));
     }
 
@@ -142,13 +141,13 @@ class UnresponsiveInstanceTest {
     void aPortThatReturnsWithoutItsNodeLosesItsCallsWhenItsNinetySecondsEnd(long seed) {
         CallingRun run = new CallingRun(seed, 1);
         run.world.platform.startProvider("ledger");
-        run.run(RATE, false, 5, FAST);
+        run.run(RATE, false, 5, any -> End.FAST);
         run.world.platform.kill(run.instances.get(0), true);
         double silence = run.dice.uniform(15, 80);
         run.run(RATE, false, silence, any -> End.TIMEOUT);
 
         run.program(0).port = Result.ACCEPTED;
-        run.run(RATE, false, 85 - silence, FAST);
+        run.run(RATE, false, 85 - silence, any -> End.FAST);
         run.world.cluster.runFor(Duration.ofSeconds(15));
 
         assertThat(run.caller.list()).isEmpty();
