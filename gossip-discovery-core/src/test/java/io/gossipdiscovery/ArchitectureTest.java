@@ -37,6 +37,7 @@ class ArchitectureTest {
             "",
             "internal.node",
             "internal.client",
+            "internal.join",
             "internal.callbacks",
             "internal.report",
             "internal.catalog",

@@ -62,7 +62,7 @@ class ArchitectureTest {
             "ConfigMapping SecurityMapping BindMapping", // configure the node
             "NodeLifecycle NodeStarter SwitchedOffNode", // run it
             "ClientNode ClientHealthIndicator", // replace it in client mode
-            "InitialViewWaiter JoinGateInputs ConfigServerLookup", // wait for its cluster
+            "InitialViewWaiter StartupJoin ConfigServerLookup GossipReactiveDiscoveryClient", // wait for its cluster
             "GossipDiscoveryClient ApplicationRouting ChangePublisher HeartbeatThrottle", // read its catalog
             "CalledService Balancers AnswerReporter ClientExceptions CallingNode", // connect it to load balancers
             "GossipHealthIndicator GossipMeters DiagnosisGauge NodeMonitoredInstances", // monitor it

@@ -5,13 +5,13 @@ import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.grpc.internal.GossipPolicyProvider;
 import io.gossipdiscovery.grpc.internal.InstanceSource;
+import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannelBuilder;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /**
@@ -69,10 +69,9 @@ public final class GossipChannels {
      * catalog.
      */
     private static Catalog firstView(GossipDiscovery node) {
-        while (node.isRunning()
-                && node.diagnostics().joinStatus().isJoining()
-                && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+        if (node instanceof Node running) {
+            running.join()
+                    .await(() -> !node.isRunning() || !running.join().status().isJoining(), Duration.ZERO);
         }
         return node.catalog();
     }

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -105,6 +106,11 @@ public final class AnswerTracker {
                 .flatMap(it -> it.review(catalog, nowNanos).stream())
                 .sorted(Comparator.comparing(it -> it.entry().node()))
                 .toList();
+    }
+
+    /** Returns what is known about a service, if the application has called it. */
+    public Optional<ServiceAnswers> find(String service) {
+        return Optional.ofNullable(services.get(service.toLowerCase(Locale.ROOT)));
     }
 
     boolean isUnserved(Registration instance, long nowNanos) {

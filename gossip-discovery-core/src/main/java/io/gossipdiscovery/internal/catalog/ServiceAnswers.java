@@ -62,6 +62,9 @@ public final class ServiceAnswers {
     /** An instance that has not been called for this time is forgotten. */
     static final long IDLE_NANOS = MINUTES.toNanos(2);
 
+    /** An instance counts as serving for this time after an answer, unless a later call has waited an eighth of it. */
+    private static final long SERVING_NANOS = SECONDS.toNanos(2);
+
     /** How a call has failed without a response. A client need not report any other end. */
     public enum Failure {
         CONNECTION,
@@ -75,6 +78,9 @@ public final class ServiceAnswers {
     private final String service;
     private final Runnable onUnprobedCall;
     private final Map<Target, Silence> silences = new HashMap<>();
+    /** When each instance last served a call. */
+    private final Map<Target, Long> servedNanos = new HashMap<>();
+
     private final OverloadGuard guard = new OverloadGuard();
     private long calls;
     private long answers;
@@ -109,6 +115,7 @@ public final class ServiceAnswers {
         guard.answered(nowNanos - startNanos, nowNanos);
         if (status < 502 || status > 504) {
             silences.remove(instance);
+            servedNanos.put(instance, nowNanos);
         } else if (silences.containsKey(instance)) {
             Silence it = silences.get(instance);
             it.hasFailed = true;
@@ -268,11 +275,27 @@ public final class ServiceAnswers {
         return it != null && (it.hasFailed || nowNanos - it.unservedNanos >= WEAK_NANOS);
     }
 
+    /** Returns whether an instance has just served a call, and keeps no later one waiting. */
+    public synchronized boolean isServing(Target instance, long nowNanos) {
+        Long served = servedNanos.get(instance);
+        Silence it = silences.get(instance);
+        return served != null
+                && nowNanos - served < SERVING_NANOS
+                && (it == null || (!it.hasFailed && nowNanos - it.unservedNanos < SERVING_NANOS / 8));
+    }
+
+    /** Returns whether an instance does not serve the calls, and is not yet due for another one. */
+    public synchronized boolean isFailing(Target instance, long nowNanos) {
+        Silence it = silences.get(instance);
+        return it != null && isUnserved(instance, nowNanos) && nowNanos - it.lastCallNanos < MAX_TRIAL_NANOS;
+    }
+
     /** Forgets the idle instances, and returns those to report. */
     List<Unresponsive> review(Catalog catalog, long nowNanos) {
         List<Unresponsive> found = new ArrayList<>();
         synchronized (this) {
             silences.values().removeIf(it -> nowNanos - it.lastCallNanos > IDLE_NANOS);
+            servedNanos.values().removeIf(it -> nowNanos - it > IDLE_NANOS);
             if (silences.isEmpty()) {
                 return found;
             }

@@ -6,6 +6,9 @@ import io.gossipdiscovery.internal.catalog.records.InstanceHostValidator;
 import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.join.SeedAnswer;
+import io.gossipdiscovery.internal.join.SeedAnswer.Kind;
+import io.gossipdiscovery.internal.join.SeedWalk;
 import io.gossipdiscovery.internal.report.answers.CatalogUpdate;
 import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
 import io.gossipdiscovery.internal.swim.message.DropReason;
@@ -21,6 +24,7 @@ import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 import io.gossipdiscovery.internal.transport.Frame;
+import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.KeySource;
@@ -34,17 +38,26 @@ import io.gossipdiscovery.model.NodeId;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Queries nodes over TCP without joining their cluster. The command line and {@code NodeReader} are
@@ -58,6 +71,9 @@ import java.util.function.Supplier;
 public final class NodeClient {
 
     private static final int TIMEOUT_MILLIS = 2_000;
+
+    /** A starting member waits for {@link #identify}, and joins a seed that takes longer to connect all the same. */
+    private static final int IDENTIFY_CONNECT_MILLIS = 500;
 
     /**
      * The total time allowed for reading one response packet. The socket's timeout applies only to
@@ -73,6 +89,9 @@ public final class NodeClient {
     private final Supplier<KeyRing> keys;
     private final PacketCipher cipher; // synchronize on the cipher to use it
     private final SecureRandom random = new SecureRandom();
+
+    /** The id of the key that a node has accepted last. Each request with another key would be reported there. */
+    private volatile int acceptedKey = -1;
 
     /**
      * Creates a client that uses only the cluster name, the keys and the seeds of the
@@ -110,18 +129,16 @@ public final class NodeClient {
         private static final long serialVersionUID = 1L;
 
         private final boolean isSameCluster;
+        private final boolean hasReadyPeer;
 
-        private WrongKeyException(NodeConfig config, boolean isSameCluster, int ownKey, int otherKey) {
+        private WrongKeyException(
+                NodeConfig config, boolean isSameCluster, boolean hasReadyPeer, int ownKey, int otherKey) {
             super(
                     isSameCluster
                             ? KeyWarnings.text(config, ownKey, otherKey)
                             : "it has another cluster name. If both belong together, set the same cluster");
             this.isSameCluster = isSameCluster;
-        }
-
-        /** Returns whether only the key differs. Anybody at the node's address can forge this. */
-        public boolean isSameCluster() {
-            return isSameCluster;
+            this.hasReadyPeer = hasReadyPeer;
         }
     }
 
@@ -155,11 +172,6 @@ public final class NodeClient {
                     + WireVersions.CURRENT.explainConflict(theirs, "this client"));
             this.theirs = theirs;
         }
-
-        /** Describes the conflict, with a name such as "this node" for the side that has asked. */
-        public String explain(String asker) {
-            return WireVersions.CURRENT.explainConflict(theirs, asker);
-        }
     }
 
     /** Thrown if the node runs an earlier release, which does not know the request. */
@@ -171,26 +183,104 @@ public final class NodeClient {
         }
     }
 
+    /** Thrown if no seed has answered. The cause is the most telling failure, or null if the seeds have no address. */
+    public static final class NoSeedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient @Nullable Address seed;
+
+        private NoSeedException(String message, @Nullable Address seed, @Nullable IOException cause) {
+            super(message, cause);
+            this.seed = seed;
+        }
+
+        /** Returns the address whose failure is the cause. */
+        public Optional<Address> seed() {
+            return Optional.ofNullable(seed);
+        }
+
+        /** Returns whether a seed has another key or cluster name, or no wire version in common with this client. */
+        public boolean isRejection() {
+            return getCause() instanceof IOException it
+                    && answerOf(it, "this client").isRejection();
+        }
+    }
+
+    /** Tells a lost host from a frozen process. */
+    private static final class ConnectTimeoutException extends SocketTimeoutException {
+        private static final long serialVersionUID = 1L;
+
+        private ConnectTimeoutException() {
+            super("Connect timed out");
+        }
+    }
+
+    /** A request to one address. */
+    public interface Query<T> {
+        T ask(Address address) throws IOException;
+    }
+
+    /**
+     * Returns the first answer in a {@linkplain SeedWalk walk} over the seeds.
+     *
+     * @param preferred the addresses to ask before the seeds
+     */
+    public <T> T askSeeds(Collection<Address> preferred, Query<T> query) throws NoSeedException {
+        List<T> found = new ArrayList<>();
+        List<NoSeedException> failures = new ArrayList<>();
+        Function<Address, SeedAnswer> ask = seed -> {
+            try {
+                found.add(query.ask(seed));
+                return SeedAnswer.of(Kind.NODE, "");
+            } catch (IOException e) {
+                failures.add(new NoSeedException("no answer from " + seed + ": " + e.getMessage(), seed, e));
+                return answerOf(e, "this client");
+            }
+        };
+        SeedWalk.run(preferred, seeds.resolve(), ask, (seed, answer) -> !found.isEmpty());
+        if (!found.isEmpty()) {
+            return found.get(0);
+        }
+        // Refused connections are normal, because most of the default ports are unused.
+        throw failures.stream()
+                .min(Comparator.comparingInt(
+                        it -> it.isRejection() ? 0 : it.getCause() instanceof ConnectException ? 2 : 1))
+                .orElseGet(() -> new NoSeedException(
+                        seeds.answers().stream()
+                                .map(it -> it.source() + (it.failure().isEmpty() ? "" : " (" + it.failure() + ")"))
+                                .collect(Collectors.joining(", ", "Found no address for ", "")),
+                        null,
+                        null));
+    }
+
+    /**
+     * Returns what the failure of a request shows about a seed.
+     *
+     * @param asker a name such as "this node"
+     */
+    static SeedAnswer answerOf(IOException failure, String asker) {
+        String message = String.valueOf(failure.getMessage());
+        if (failure instanceof WrongKeyException it) {
+            return new SeedAnswer(
+                    it.isSameCluster ? Kind.REJECTED : Kind.OTHER_CLUSTER, message, null, it.hasReadyPeer);
+        } else if (failure instanceof VersionConflictException it) {
+            return SeedAnswer.of(Kind.REJECTED, WireVersions.CURRENT.explainConflict(it.theirs, asker));
+        } else if (failure instanceof ConnectException) {
+            return SeedAnswer.of(Kind.REFUSED, "connection refused");
+        } else if (failure instanceof ConnectTimeoutException || failure instanceof NoRouteToHostException) {
+            return SeedAnswer.of(Kind.NO_CONNECTION, "no reply");
+        }
+        return failure instanceof SocketTimeoutException
+                ? SeedAnswer.of(Kind.NO_REPLY, "no reply")
+                : SeedAnswer.of(Kind.UNUSABLE, message);
+    }
+
     /**
      * Returns the catalog of the first seed that answers. Instances whose host is unusable from
      * this machine are omitted.
      */
-    public Catalog catalog() throws IOException {
-        IOException failure = new IOException("the seeds lead to no address");
-        boolean isReasonKnown = false;
-        for (Address seed : seeds.resolve()) {
-            try {
-                return usableCatalog(seed);
-            } catch (VersionConflictException | WrongKeyException e) {
-                failure = e;
-                isReasonKnown = true;
-            } catch (IOException e) {
-                if (!isReasonKnown) {
-                    failure = new IOException("no answer from " + seed + ": " + e.getMessage(), e);
-                }
-            }
-        }
-        throw failure;
+    public Catalog catalog() throws NoSeedException {
+        return askSeeds(List.of(), this::usableCatalog);
     }
 
     private Catalog usableCatalog(Address seed) throws IOException {
@@ -262,12 +352,32 @@ public final class NodeClient {
     }
 
     /**
-     * Returns the advertised address of the node that answers at a seed's address. Like a member, this uses only the
-     * first key.
+     * Finds out what a member would meet at the address of a seed. Unlike gossip, this request is answered on its own
+     * connection, so the answer also arrives through a TCP load balancer, and if the seed cannot reach the member. Like
+     * a member, it uses only the first key.
+     *
+     * @param self the address that the member advertises
      */
-    public Address identify(Address seed) throws IOException {
-        Message request = new Message.ReadRequest(new ReadOnlyRequest.Details(seed).encode());
-        return ask(seed, request, keys.get().first()).last().sender().address();
+    public SeedAnswer identify(Address seed, Address self) {
+        Address node;
+        try {
+            Message request = new Message.ReadRequest(new ReadOnlyRequest.Details(seed).encode());
+            node = ask(seed, request, keys.get().first(), IDENTIFY_CONNECT_MILLIS)
+                    .last()
+                    .sender()
+                    .address();
+        } catch (IOException e) {
+            return answerOf(e, "this node");
+        }
+        if (node.equals(self)) {
+            return new SeedAnswer(Kind.FORWARDED_TO_SELF, "it leads to this node", node, false);
+        }
+        if (node.equals(seed) || TcpProbe.once(node.host(), node.port()) == TcpProbe.Result.ACCEPTED) {
+            String reason = "it answers, but is no known member, and may be unable to reach this node at " + self;
+            return new SeedAnswer(Kind.NODE, reason, node, false);
+        }
+        String reason = "it advertises %s, which this node cannot reach. Correct the advertised address and port there";
+        return new SeedAnswer(Kind.UNUSABLE, reason.formatted(node), node, false);
     }
 
     private static <A> A decode(ReadOnlyRequest<A> request, Answer answer) throws IOException {
@@ -297,27 +407,33 @@ public final class NodeClient {
         List<EncryptionKey> all = config.security().usesUserKey() && !node.isLoopback()
                 ? List.of(EncryptionKey.PLAIN)
                 : keys.get().keys();
-        try {
-            return ask(node, request, all.get(0));
-        } catch (WrongKeyException refused) {
-            // If "plain" were a fallback, an attacker could force plain text by forging refusals.
-            for (EncryptionKey key :
-                    all.stream().skip(1).filter(it -> it != EncryptionKey.PLAIN).toList()) {
-                try {
-                    return ask(node, request, key);
-                } catch (WrongKeyException e) {
-                    // try the next key
-                }
+        // If "plain" were a fallback, an attacker could force plain text by forging refusals.
+        List<EncryptionKey> order = Stream.concat(
+                        Stream.of(all.get(0)), all.stream().skip(1).filter(it -> it != EncryptionKey.PLAIN))
+                .sorted(Comparator.comparing(it -> it.id() != acceptedKey))
+                .toList();
+        WrongKeyException refused = null;
+        for (EncryptionKey key : order) {
+            try {
+                Answer answer = ask(node, request, key, TIMEOUT_MILLIS);
+                acceptedKey = key.id();
+                return answer;
+            } catch (WrongKeyException e) {
+                refused = refused == null ? e : refused;
             }
-            throw refused;
         }
+        throw Objects.requireNonNull(refused);
     }
 
     /** Sends a request and returns all parts of the answer. */
-    private Answer ask(Address node, Message request, EncryptionKey key) throws IOException {
+    private Answer ask(Address node, Message request, EncryptionKey key, int connectMillis) throws IOException {
         try (Socket socket = new Socket()) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
-            socket.connect(new InetSocketAddress(node.inet(), node.port()), TIMEOUT_MILLIS);
+            try {
+                socket.connect(new InetSocketAddress(node.inet(), node.port()), connectMillis);
+            } catch (SocketTimeoutException e) {
+                throw new ConnectTimeoutException();
+            }
             // Put a random number into this client's node id. The answer must echo that number, so
             // an attacker cannot replay an answer that was recorded earlier.
             long generation = random.nextLong(1, NodeId.MAX_GENERATION);
@@ -363,7 +479,12 @@ public final class NodeClient {
         }
         ByteBuffer packet = read(socket, length, deadlineNanos);
         if (PacketCipher.isRefusal(packet)) {
-            throw new WrongKeyException(config, cipher.isOfOwnCluster(packet), key.id(), PacketCipher.keyId(packet));
+            throw new WrongKeyException(
+                    config,
+                    cipher.isOfOwnCluster(packet),
+                    PacketCipher.hasReadyPeer(packet),
+                    key.id(),
+                    PacketCipher.keyId(packet));
         }
         try {
             synchronized (cipher) {
@@ -372,7 +493,7 @@ public final class NodeClient {
             return reader.read(TransportKind.TCP, from, packet);
         } catch (InvalidPacketException e) {
             if (e.reason() == DropReason.UNKNOWN_KEY) { // the node accepts this key, but encrypts with another one
-                throw new WrongKeyException(config, true, key.id(), PacketCipher.keyId(packet));
+                throw new WrongKeyException(config, true, false, key.id(), PacketCipher.keyId(packet));
             }
             throw new IOException("invalid answer: " + e.reason(), e);
         }

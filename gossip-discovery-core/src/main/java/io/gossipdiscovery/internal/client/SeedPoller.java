@@ -7,27 +7,28 @@ import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.ServiceAnswers.Unresponsive;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.common.DaemonThreads;
+import io.gossipdiscovery.internal.config.DefaultSeeds;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.config.Setting;
 import io.gossipdiscovery.internal.config.SettingName;
+import io.gossipdiscovery.internal.join.JoinMonitor;
+import io.gossipdiscovery.internal.join.SeedAnswer;
+import io.gossipdiscovery.internal.join.SeedAnswer.Kind;
+import io.gossipdiscovery.internal.join.SeedWalk;
 import io.gossipdiscovery.internal.report.answers.CatalogUpdate;
 import io.gossipdiscovery.internal.report.problems.CatalogProblems;
-import io.gossipdiscovery.internal.swim.runtime.PingReply;
+import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.KeySource;
-import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Subscription;
 import java.io.IOException;
-import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -35,8 +36,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -53,6 +52,9 @@ public final class SeedPoller {
     /** A round ends after this many silent hosts, so that lost seeds do not delay the return to the usual one. */
     private static final int MAX_SILENT_HOSTS = 3;
 
+    /** How long the check of an instance's port may delay the next request. */
+    private static final Duration CHECK_TIMEOUT = Duration.ofMillis(250);
+
     /** The number of threads for watchers. Each watcher occupies at most one. */
     private static final int MAX_WATCHER_THREADS = 16;
 
@@ -64,22 +66,19 @@ public final class SeedPoller {
      * @param seed the address that has answered last, or null if none has so far
      * @param currentNanos when the catalog was last known to be current, or else when the poller was created
      * @param problem why the catalog is not current. It is null if it is, and during the first round
-     * @param tried the seeds with the reasons of their failure, if none has answered
-     * @param isRejected whether no seed has answered, and one of this cluster rejects the key or the wire version
      */
     public record Status(
             CatalogSnapshot catalog,
             @Nullable Address seed,
             long currentNanos,
-            @Nullable String problem,
-            List<String> tried,
-            boolean isRejected) {
+            @Nullable String problem) {
+
         public Duration age() {
             return Duration.ofNanos(System.nanoTime() - currentNanos);
         }
 
-        private Status failed(String problem, List<String> tried, boolean isRejected) {
-            return new Status(catalog, seed, currentNanos, problem, tried, isRejected);
+        private Status failed(String problem) {
+            return new Status(catalog, seed, currentNanos, problem);
         }
     }
 
@@ -87,21 +86,25 @@ public final class SeedPoller {
     private final Seeds seeds;
     private final KeySource keySource;
     private final NodeClient client;
+    private final JoinMonitor join;
     /** A client has no pings, so a sweep after each poll is enough. */
     private final AnswerTracker answers = new AnswerTracker(nanos -> {});
 
     private volatile List<Unresponsive> unresponsive = List.of();
 
-    private final ClientCatalog copy = new ClientCatalog();
+    private final ClientCatalog copy =
+            new ClientCatalog(answers, it -> TcpProbe.of(it.host(), it.port(), it.secure(), CHECK_TIMEOUT));
     private final AtomicReference<@Nullable ScheduledExecutorService> thread = new AtomicReference<>();
     private final Watchers watchers = new Watchers(
             DaemonThreads.withoutQueue(DaemonThreads.factory("gossip-client-watcher"), MAX_WATCHER_THREADS),
             System::nanoTime);
-    private volatile Status status = new Status(copy.catalog(), null, System.nanoTime(), null, List.of(), false);
+    private volatile Status status = new Status(copy.catalog(), null, System.nanoTime(), null);
 
     // The following fields, and the copy, are guarded by this object.
     private KeyRing keys;
-    private @Nullable Status warnedOf;
+    private long keysReadNanos = System.nanoTime();
+    private boolean hasWarned;
+    private boolean hasWarnedOfRejection;
 
     /**
      * Creates a poller without starting it.
@@ -114,6 +117,7 @@ public final class SeedPoller {
         keySource = new KeySource(config);
         keys = keySource.readForClient();
         client = new NodeClient(config, () -> keys);
+        join = JoinMonitor.ofClient(config, seeds, System::nanoTime);
     }
 
     /** Starts to ask the seeds in the background, unless it already does. */
@@ -131,6 +135,7 @@ public final class SeedPoller {
     /** Stops asking, and keeps the catalog. */
     public void stop() {
         Optional.ofNullable(thread.getAndSet(null)).ifPresent(ScheduledExecutorService::shutdownNow);
+        join.changed();
     }
 
     public boolean isRunning() {
@@ -145,6 +150,10 @@ public final class SeedPoller {
     /** Returns the instances that are up, but have long left this application's calls unanswered. */
     public List<Unresponsive> unresponsive() {
         return unresponsive;
+    }
+
+    public JoinMonitor join() {
+        return join;
     }
 
     public Status status() {
@@ -163,22 +172,18 @@ public final class SeedPoller {
             round.run();
             reviewAnswers();
         } catch (RuntimeException | Error e) { // the executor would hide it, and never poll again
-            status = status.failed("The request to the seeds has failed: " + e, List.of(), false);
+            status = status.failed("The request to the seeds has failed: " + e);
         }
+        join.changed();
         executor.schedule(() -> poll(executor), round.pause.toNanos(), TimeUnit.NANOSECONDS);
         if (isRunning() && !seeds.answers().isEmpty()) {
-            logChange(status);
+            logChange(status, round.isRejected);
         }
     }
 
-    /** What the seed says about a node takes the place of a ping. */
     private void reviewAnswers() {
         long now = System.nanoTime();
-        answers.sweep(
-                status.catalog,
-                members -> Set.of(),
-                it -> it.state().mayHaveStopped() ? PingReply.OVERDUE : PingReply.RECEIVED,
-                now);
+        copy.sweep(now);
         List<Unresponsive> before = unresponsive;
         unresponsive = answers.review(status.catalog, now);
         unresponsive.stream().filter(it -> !before.contains(it)).forEach(it -> log.warn("Problem: {}", describe(it)));
@@ -191,130 +196,109 @@ public final class SeedPoller {
         return CatalogProblems.describe("This client", instance, false);
     }
 
-    private void logChange(Status now) {
-
-        Status warned = warnedOf;
+    private void logChange(Status now, boolean isRejected) {
         boolean isLost = now.problem != null && (now.seed == null || now.age().compareTo(QUIET_TIME) >= 0);
-        if (isLost && (warned == null || now.isRejected && !warned.isRejected)) {
-            warnedOf = now;
+        if (isLost && (!hasWarned || isRejected && !hasWarnedOfRejection)) {
+            hasWarned = true;
+            hasWarnedOfRejection = isRejected;
             log.warn(
                     "{}. This client {}, and keeps trying",
                     now.problem,
                     now.seed == null ? "knows no service yet" : "keeps its last list of instances");
-        } else if (now.problem == null && warned != null) {
-            warnedOf = null;
+        } else if (now.problem == null && hasWarned) {
+            hasWarned = false;
             log.info("The list of instances is current now. It comes from the seed {}", now.seed);
         }
     }
 
-    /** Asks one seed after the other, until one is believed and has a peer. */
+    /** Asks one seed after the other, until one is trusted. */
     private final class Round {
-        private final Map<Address, IOException> failures = new HashMap<>();
+
         private final Set<String> silentHosts = new HashSet<>();
         private Duration pause = RETRY_PAUSE;
+        private String keyProblem = "";
         private boolean hasAnswer;
-        private boolean isCurrent;
+        private boolean isRejected;
+        private boolean isOver;
 
         void run() {
+            if (System.nanoTime() - keysReadNanos >= config.nanos(Setting.KEY_FILE_INTERVAL)) {
+                readKeys();
+            }
             Address usual = status.seed;
-            if (usual != null && ask(usual)) {
+            if (usual != null) {
+                ask(usual);
+            }
+            if (isOver) {
                 return;
             }
-            String keyProblem = readKeys();
+            readKeys();
             // The usual seed is asked again too, because it may be a load balancer.
-            List<Address> addresses = new ArrayList<>(seeds.resolve());
-            Collections.shuffle(addresses); // spreads the clients over the seeds
-            addresses.sort(Comparator.comparingInt(Address::port));
-            for (Address seed : addresses) {
-                boolean isWorthAsking = silentHosts.size() < MAX_SILENT_HOSTS && !silentHosts.contains(seed.host());
-                if (isWorthAsking && isRunning() && ask(seed)) {
-                    return;
-                }
-                // A firewall drops the other default ports too. A silent port on loopback is one frozen process.
-                if (failures.get(seed) instanceof SocketTimeoutException && !seed.equals(usual) && !seed.isLoopback()) {
-                    silentHosts.add(seed.host());
-                }
-            }
+            List<List<Address>> groups = new ArrayList<>(DefaultSeeds.group(seeds.resolve()));
+            join.resolved();
+            Collections.shuffle(groups); // spreads the clients over the seeds
+            SeedWalk.run(List.of(), groups.stream().flatMap(List::stream).toList(), this::ask, this::isEnough);
             if (!hasAnswer) {
-                noSeedAnswered(keyProblem);
+                noSeedAnswered();
             }
         }
 
-        /** Returns whether the seed is believed and has a peer. */
-        private boolean ask(Address seed) {
+        private boolean isEnough(Address seed, SeedAnswer answer) {
+            join.answered(seed, answer);
+            isRejected |= answer.kind() == Kind.REJECTED;
+            if (answer.kind() == Kind.NO_CONNECTION || answer.kind() == Kind.NO_REPLY) {
+                silentHosts.add(seed.host());
+            }
+            return isOver || silentHosts.size() >= MAX_SILENT_HOSTS || !isRunning();
+        }
+
+        private SeedAnswer ask(Address seed) {
+            if (!seed.isLoopback() && config.security().usesUserKey()) {
+                return SeedAnswer.of(
+                        Kind.UNUSABLE, "it is on another machine, so " + config.name(SettingName.KEY) + " must be set");
+            }
             try {
-                if (!seed.isLoopback() && config.security().usesUserKey()) {
-                    throw new IOException(
-                            "it is on another machine, so " + config.name(SettingName.KEY) + " must be set");
-                }
-                CatalogUpdate update = client.changes(seed, copy.request());
-                if (!isCurrent || update.hasPeer()) {
-                    apply(seed, update);
-                }
-                return isCurrent && update.hasPeer();
+                apply(seed, client.changes(seed, copy.request()));
+                return new SeedAnswer(Kind.NODE, "it answers", seed, false);
             } catch (IOException e) {
-                failures.put(seed, e);
-                return false;
+                return NodeClient.answerOf(e, "this client");
             }
         }
 
         private void apply(Address seed, CatalogUpdate update) {
             long now = System.nanoTime();
-            Catalog before = status.catalog;
             hasAnswer = true;
-            isCurrent = copy.apply(update, now);
             pause = update.pause();
-            String problem = "The seed " + update.seed().address()
-                    + " has not joined the known members, so their instances stay listed";
-            status = new Status(
-                    copy.catalog(),
-                    seed,
-                    isCurrent ? now : status.currentNanos,
-                    isCurrent ? null : problem,
-                    List.of(),
-                    false);
-            if (status.catalog != before) {
-                watchers.changed();
+            if (copy.apply(update, now)) {
+                Catalog before = status.catalog;
+                String problem = copy.problem().orElse(null);
+                status = new Status(copy.catalog(), seed, problem == null ? now : status.currentNanos, problem);
+                isOver = copy.isTrusted();
+                if (status.catalog != before) {
+                    watchers.changed();
+                }
+                join.update(false, true, List.of());
             }
         }
 
-        /** Returns a text to append to a problem if the keys cannot be read, and otherwise an empty one. */
-        private String readKeys() {
+        private void readKeys() {
+            keysReadNanos = System.nanoTime();
             try {
                 keys = keySource.readForClient();
-                return "";
             } catch (IllegalArgumentException e) {
-                return ". This client keeps its old keys. " + e.getMessage();
+                keyProblem = ". This client keeps its old keys. " + e.getMessage();
             }
         }
 
-        private void noSeedAnswered(String keyProblem) {
+        private void noSeedAnswered() {
             copy.noSeedAnswered();
-            // A host stands for ten ports, so the reasons are given for each seed rather than for each address.
-            List<String> tried = seeds.answers().stream()
-                    .map(it -> it.source() + " (" + reasons(it) + ")")
-                    .toList();
+            List<String> tried = join.explain();
             String problem = "No seed of the cluster '%s' answers. Tried: %s%s"
                     .formatted(config.cluster(), tried.isEmpty() ? "none" : String.join(", ", tried), keyProblem);
-            boolean isRejected = failures.values().stream().anyMatch(SeedPoller::isRejection);
             String advice = isRejected && keys.first().isReadOnly()
                     ? ". For a client, derive the read-only key from the cluster's current key"
                     : "";
-            status = status.failed(problem + advice, tried, isRejected);
+            status = status.failed(problem + advice);
         }
-
-        private String reasons(SeedLookup seed) {
-            String reasons = seed.addresses().stream()
-                    .flatMap(it -> Stream.ofNullable(failures.get(it)))
-                    .map(it -> String.valueOf(it.getMessage()))
-                    .distinct()
-                    .collect(Collectors.joining("; "));
-            return !reasons.isEmpty() ? reasons : seed.failure().isEmpty() ? "not asked" : seed.failure();
-        }
-    }
-
-    private static boolean isRejection(IOException e) {
-        return e instanceof NodeClient.VersionConflictException
-                || e instanceof NodeClient.WrongKeyException wrong && wrong.isSameCluster();
     }
 }

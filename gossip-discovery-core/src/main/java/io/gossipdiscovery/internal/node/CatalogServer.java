@@ -6,6 +6,8 @@ import io.gossipdiscovery.internal.report.answers.CatalogUpdate;
 import io.gossipdiscovery.internal.report.answers.CatalogUpdate.Bucket;
 import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
 import io.gossipdiscovery.internal.transport.encryption.ReadOnlyClientCipher;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Answers the applications in client mode. Each answer tells the client when to ask again, so that more clients only
  * make all of them slower, and none runs into the rate limit of read-only requests. Not thread-safe.
  */
-final class CatalogServer {
+public final class CatalogServer {
     /** The pause between the requests of a client while the seed has few of them. */
     private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -37,12 +39,19 @@ final class CatalogServer {
     /** The services with an instance that may have stopped. */
     private List<String> doubtful = List.of();
 
-    CatalogServer(long nowNanos) {
+    public CatalogServer(long nowNanos) {
         startNanos = nowNanos;
         lastTurnNanos = nowNanos;
     }
 
-    byte[] answer(ReadOnlyRequest.Changes request, Catalog catalog, NodeId self, boolean hasPeer, long nowNanos) {
+    /**
+     * Returns the encoded answer to a client.
+     *
+     * @param members the members, this node first
+     * @param hasJoined whether this node has a peer's member list, and is not isolated
+     */
+    public byte[] answer(
+            ReadOnlyRequest.Changes request, Catalog catalog, List<Member> members, boolean hasJoined, long nowNanos) {
         if (catalog != divided) {
             divide(catalog);
         }
@@ -55,8 +64,15 @@ final class CatalogServer {
         boolean isNew = nowNanos - startNanos < CatalogUpdate.SETTLING_TIME.toNanos();
         long pauseNanos =
                 Math.min(Math.max(lastTurnNanos - nowNanos, MIN_PAUSE_NANOS), CatalogUpdate.MAX_PAUSE.toNanos());
-        byte[] answer =
-                request.encodeResponse(new CatalogUpdate(self, hasPeer, isNew, Duration.ofNanos(pauseNanos), changed));
+        boolean hasPeer = hasJoined && members.stream().skip(1).anyMatch(it -> it.status() == MemberStatus.ALIVE);
+        List<NodeId> lost = changed.isEmpty()
+                ? List.of()
+                : members.stream()
+                        .filter(it -> it.status() == MemberStatus.DEAD)
+                        .map(Member::id)
+                        .toList();
+        byte[] answer = request.encodeResponse(
+                new CatalogUpdate(members.get(0).id(), hasPeer, isNew, Duration.ofNanos(pauseNanos), changed, lost));
         lastTurnNanos = nowNanos + pauseNanos + (long) (ReadOnlyClientCipher.costNanos(answer.length) / SHARE);
         return answer;
     }

@@ -1,12 +1,15 @@
 package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
+import io.gossipdiscovery.internal.client.NodeClient;
+import io.gossipdiscovery.internal.join.SeedAnswer;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.PortProbe;
 import io.gossipdiscovery.internal.transport.SocketTransport;
 import io.gossipdiscovery.internal.transport.TcpLimits;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.Transport;
+import io.gossipdiscovery.model.Address;
 import java.io.IOException;
 import java.net.InetAddress;
 
@@ -34,6 +37,11 @@ public interface Network {
         } else {
             probe.checkPort(TcpProbe.USUAL_TIMEOUT);
         }
+    }
+
+    /** Finds out what runs at the address of a seed, for a node that advertises {@code self}. Blocks. */
+    default SeedAnswer identify(NodeClient client, Address seed, Address self) {
+        return client.identify(seed, self);
     }
 
     /** Returns a network that uses real UDP and TCP sockets, with the given limits for TCP. */

@@ -31,7 +31,7 @@ final class NodeView implements SwimListener {
     private volatile int peers;
     private volatile int localHealth;
     private volatile boolean isIsolated;
-    private volatile List<Address> reachedBy = List.of();
+
     private boolean isRejoining;
 
     /** Creates a state that is empty until the first {@link #publish}. */
@@ -66,10 +66,6 @@ final class NodeView implements SwimListener {
         return isIsolated;
     }
 
-    List<Address> reachedBy() {
-        return reachedBy;
-    }
-
     /** Returns a number that grows with each change of the members or the catalog. */
     long changes() {
         return changes.get();
@@ -90,7 +86,7 @@ final class NodeView implements SwimListener {
             self = swim.self();
             peers = swim.peers();
         }
-        reachedBy = swim.reachedBy();
+
         driver.run(System.nanoTime());
     }
 

@@ -11,6 +11,7 @@ import io.gossipdiscovery.model.Address;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Wraps a transport to encrypt outgoing packets and decrypt incoming packets. */
@@ -25,9 +26,12 @@ public final class EncryptedTransport implements Transport {
     private final PacketCipher cipher;
     private final ReadOnlyClientCipher readOnly;
     private final KeyWarnings warnings;
+    private final BooleanSupplier hasReadyPeer;
     private long refusedNanos = System.nanoTime() - REFUSAL_INTERVAL_NANOS;
 
-    public EncryptedTransport(Transport transport, PacketCipher cipher, KeyWarnings warnings) {
+    public EncryptedTransport(
+            Transport transport, PacketCipher cipher, KeyWarnings warnings, BooleanSupplier hasReadyPeer) {
+        this.hasReadyPeer = hasReadyPeer;
         this.transport = transport;
         this.cipher = cipher;
         this.readOnly = new ReadOnlyClientCipher(cipher, System.nanoTime());
@@ -111,7 +115,9 @@ public final class EncryptedTransport implements Transport {
                         .toList();
             } catch (InvalidPacketException e) {
                 listener.packetRejected(from, e.reason());
-                return e.reason() == DropReason.CAPACITY ? List.of() : List.of(cipher.refusal());
+                return e.reason() == DropReason.CAPACITY
+                        ? List.of()
+                        : List.of(cipher.refusal(hasReadyPeer.getAsBoolean()));
             }
         }
 
@@ -123,7 +129,7 @@ public final class EncryptedTransport implements Transport {
                 if (e.reason() != DropReason.REPEATED) {
                     warn(from, packet);
                     if (kind == TransportKind.UDP && mayRefuse()) {
-                        transport.sendUdp(from, cipher.refusal());
+                        transport.sendUdp(from, cipher.refusal(false));
                     }
                 }
                 return null;

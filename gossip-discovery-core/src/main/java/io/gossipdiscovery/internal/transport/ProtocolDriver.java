@@ -32,9 +32,6 @@ public final class ProtocolDriver implements TransportListener {
         /** Called after all input of one event loop iteration has been handled. */
         void iterationEnded(Swim swim);
 
-        /** A port has accepted or refused a connection of this node, or is open but cannot decrypt its packets. */
-        void portAnswered(Address at, boolean isOpen);
-
         /**
          * Returns the reply to a read-only client's request, or empty if the request is unknown.
          */
@@ -143,9 +140,7 @@ public final class ProtocolDriver implements TransportListener {
 
     @Override
     public void tcpChanged(Address to, TcpOutcome event) {
-        if (event != TcpOutcome.LIFELINE_BROKEN) {
-            owner.portAnswered(to, event == TcpOutcome.ACCEPTED);
-        }
+
         handle(now -> swim.tcpChanged(now, to, event));
     }
 
@@ -159,7 +154,7 @@ public final class ProtocolDriver implements TransportListener {
 
     @Override
     public void refusalReceived(Address from) {
-        owner.portAnswered(from, true);
+
         handle(now -> swim.strangerAnswered(now, from));
     }
 

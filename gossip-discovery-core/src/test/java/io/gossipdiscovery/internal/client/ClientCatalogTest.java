@@ -4,25 +4,45 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.internal.catalog.AnswerTracker;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.report.answers.CatalogUpdate;
 import io.gossipdiscovery.internal.report.answers.CatalogUpdate.Bucket;
+import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.NodeId;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each machine has a number, and runs one instance. A new generation stands for a restart. */
 class ClientCatalogTest {
     private static final Seed OLD = new Seed(node(1, 1), true, false);
     private static final Seed RESTARTED = new Seed(node(1, 2), false, true);
 
-    private final ClientCatalog client = new ClientCatalog();
+    private static final Seed CUT_OFF = new Seed(OLD.id, false, false);
+
+    private final AnswerTracker calls = new AnswerTracker(nanos -> {});
+
+    /** How the client's own connections to some machines end. The others accept them. */
+    private final Map<Integer, Result> ports = new HashMap<>();
+
+    private final ClientCatalog client = new ClientCatalog(calls, it -> ports.getOrDefault(it.port(), Result.ACCEPTED));
+    private final Map<Integer, UnaryOperator<CatalogEntry>> changes = new HashMap<>();
+    private final List<NodeId> lost = new ArrayList<>();
     private long nowNanos;
 
     private record Seed(NodeId id, boolean hasPeer, boolean isNew) {}
@@ -58,30 +78,148 @@ class ClientCatalogTest {
     void aRestartedSeedOnlyAddsInstancesUntilItHasJoinedAKnownMember() {
         answer(OLD, 2, 3);
 
+        client.noSeedAnswered();
         assertThat(answer(RESTARTED)).isFalse();
-        assertThat(listed()).containsExactlyInAnyOrder(2, 3);
+        assertThat(called()).containsExactlyInAnyOrder(2, 3);
+        assertThat(client.problem()).get().asString().contains("has not joined the known members");
         assertThat(answer(new Seed(RESTARTED.id, true, true), 9)).isFalse();
-        assertThat(listed()).containsExactlyInAnyOrder(2, 3, 9);
+        assertThat(called()).containsExactlyInAnyOrder(2, 3, 9);
 
         assertThat(answer(new Seed(RESTARTED.id, true, true), 2, 9)).isTrue();
         assertThat(listed()).containsExactlyInAnyOrder(2, 9);
     }
 
     @Test
-    void aSeedThatStaysAloneForAMinuteReplacesOnlyTheServicesThatItHas() {
-        answer(OLD, 2, 3);
-        answer(RESTARTED, 9);
+    void besideASeedThatStaysAloneOnlyTheClientsOwnEvidenceEndsAnInstance() {
+        answer(OLD, 2, 3, 5, 7);
         client.noSeedAnswered();
-        nowNanos += TimeUnit.MINUTES.toNanos(10);
+        ports.putAll(Map.of(5, Result.REFUSED, 7, Result.NO_REPLY));
 
         answer(RESTARTED, 9);
-        nowNanos += TimeUnit.SECONDS.toNanos(59);
-        answer(RESTARTED, 9);
-        assertThat(listed()).containsExactlyInAnyOrder(2, 3, 9);
+        assertThat(called()).containsExactlyInAnyOrder(2, 3, 9);
         nowNanos += TimeUnit.HOURS.toNanos(1);
+        answer(RESTARTED, 9);
 
-        assertThat(answer(RESTARTED, 9)).isFalse();
-        assertThat(listed()).containsExactlyInAnyOrder(2, 9);
+        assertThat(listed()).containsExactlyInAnyOrder(2, 3, 9);
+    }
+
+    @Test
+    void aSeedThatIsCutOffTakesAwayNoInstanceAndIsReported() {
+        answer(OLD, 1, 3, 5);
+        doubt(3, InstanceState.UNREACHABLE);
+        lost.add(node(5, 1));
+
+        answer(CUT_OFF, 1, 3);
+        nowNanos += TimeUnit.HOURS.toNanos(1);
+        answer(CUT_OFF, 1, 3);
+
+        assertThat(called()).containsExactlyInAnyOrder(1, 3, 5);
+        assertThat(client.problem()).get().asString().contains("10.0.0.1:7946 is cut off");
+    }
+
+    @Test
+    void aSeedThatIsCutOffLiftsNoRestriction() {
+        changes.put(
+                3,
+                it -> new CatalogEntry(
+                        it.node(),
+                        it.instance().withStatus(InstanceStatus.OUT_OF_SERVICE),
+                        InstanceState.OUT_OF_SERVICE,
+                        true,
+                        false,
+                        false));
+        answer(OLD, 1, 3);
+        client.noSeedAnswered();
+        doubt(3, InstanceState.DEAD);
+
+        answer(new Seed(node(7, 1), false, false), 3, 7);
+
+        assertThat(called()).containsExactlyInAnyOrder(1, 7);
+    }
+
+    @Test
+    void anInstanceThatASeedWithPeersDoubtsKeepsItsCallsOnlyWhileItAnswersThem() {
+        answer(OLD, 1, 3, 5);
+        doubt(3, InstanceState.SUSPECT);
+        doubt(5, InstanceState.SUSPECT);
+        calls.of("odd").answered(target(3), 200, nowNanos, nowNanos);
+
+        answer(OLD, 1, 3, 5);
+        assertThat(called()).containsExactlyInAnyOrder(1, 3);
+
+        calls.of("odd").started(target(3), nowNanos);
+        nowNanos += TimeUnit.MILLISECONDS.toNanos(500);
+        answer(OLD, 1, 3, 5);
+        assertThat(called()).containsExactly(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ACCEPTED", "REFUSED"})
+    void aPortThatRefusesTheSeedEndsAnInstanceOnlyIfItRefusesTheClientToo(Result own) {
+        answer(OLD, 1, 2);
+        ports.put(2, own);
+        int[] expected = own == Result.REFUSED ? new int[] {1} : new int[] {1, 2};
+
+        doubt(2, InstanceState.REFUSING_CONNECTIONS);
+        answer(OLD, 1, 2);
+        assertThat(called()).containsExactlyInAnyOrder(expected);
+        answer(OLD, 1);
+        assertThat(listed()).containsExactlyInAnyOrder(expected);
+
+        nowNanos += TimeUnit.SECONDS.toNanos(90);
+        answer(OLD, 1);
+        assertThat(listed()).containsExactly(1);
+    }
+
+    @Test
+    void anInstanceThatAYoungSeedLacksGoesIfItsAddressHasANewProcess() {
+        answer(OLD, 2, 3, 5);
+        client.noSeedAnswered();
+        // Another service has the port of 2, and another node the gossip port of 3.
+        changes.put(
+                7,
+                it -> new CatalogEntry(
+                        it.node(), Instance.of("other", "other", "10.0.0.2", 2), InstanceState.UP, true, false, false));
+        changes.put(9, it -> new CatalogEntry(node(3, 2), it.instance(), InstanceState.UP, true, false, false));
+
+        answer(new Seed(RESTARTED.id, true, true), 7, 9);
+
+        assertThat(client.catalog().services()).containsExactly("Odd", "other");
+        assertThat(called()).containsExactlyInAnyOrder(2, 5, 9);
+    }
+
+    @Test
+    void anInstanceThatAYoungSeedLacksLosesItsCallsWhileItLeavesThemUnanswered() {
+        answer(OLD, 3, 5);
+        client.noSeedAnswered();
+        Seed young = new Seed(RESTARTED.id, true, true);
+        calls.of("odd").started(target(3), nowNanos);
+        nowNanos += TimeUnit.SECONDS.toNanos(1);
+
+        answer(young, 9);
+        assertThat(called()).containsExactlyInAnyOrder(5, 9);
+
+        calls.of("odd").answered(target(3), 200, 0, nowNanos);
+        answer(young, 9);
+        assertThat(called()).containsExactlyInAnyOrder(3, 5, 9);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSeedWithPeersWinsOverALonelyOneAndTheListDoesNotAlternate(boolean isNew) {
+        Seed lonely = new Seed(node(7, 1), false, false);
+        Seed joined = new Seed(OLD.id, true, isNew);
+        answer(lonely, 7);
+        answer(joined, 1, 2);
+        CatalogSnapshot first = client.catalog();
+
+        for (int i = 0; i < 60; i++) {
+            nowNanos += TimeUnit.MILLISECONDS.toNanos(500);
+            answer(lonely, 7);
+            assertThat(client.catalog()).isSameAs(first);
+            answer(joined, 1, 2);
+        }
+        assertThat(listed()).containsExactlyInAnyOrder(1, 2);
     }
 
     @Test
@@ -98,14 +236,17 @@ class ClientCatalogTest {
     void theUsualSeedIsStillBelievedWhenItsLastPeerHasLeft() {
         answer(OLD, 1, 2);
 
-        assertThat(answer(new Seed(OLD.id, false, false), 1)).isTrue();
+        answer(CUT_OFF, 1);
+
         assertThat(listed()).containsExactly(1);
+        assertThat(client.problem()).isEmpty();
     }
 
     private boolean answer(Seed seed, int... machines) {
         List<CatalogEntry> entries = IntStream.of(machines)
                 .sorted()
-                .mapToObj(ClientCatalogTest::entry)
+                .mapToObj(
+                        it -> changes.getOrDefault(it, UnaryOperator.identity()).apply(entry(it)))
                 .toList();
         List<Long> hashes = client.request().hashes();
         List<Bucket> changed = IntStream.range(0, CatalogUpdate.BUCKETS)
@@ -114,7 +255,26 @@ class ClientCatalogTest {
                         entries.stream().filter(it -> Bucket.indexOf(it) == i).toList()))
                 .filter(it -> it.hash() != hashes.get(it.index()))
                 .toList();
-        return client.apply(new CatalogUpdate(seed.id, seed.hasPeer, seed.isNew, Duration.ZERO, changed), nowNanos);
+        return client.apply(
+                        new CatalogUpdate(seed.id, seed.hasPeer, seed.isNew, Duration.ZERO, changed, lost), nowNanos)
+                && client.isTrusted();
+    }
+
+    private void doubt(int machine, InstanceState state) {
+        changes.put(
+                machine,
+                it -> new CatalogEntry(it.node(), it.instance(), state, state == InstanceState.SUSPECT, false, false));
+    }
+
+    private static Target target(int machine) {
+        return Target.of(entry(machine).instance());
+    }
+
+    private int[] called() {
+        return client.catalog().services().stream()
+                .flatMap(it -> client.catalog().select(it).instances().stream())
+                .mapToInt(Instance::port)
+                .toArray();
     }
 
     private int[] listed() {

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.client.NodeClient;
+import io.gossipdiscovery.internal.config.DefaultSeeds;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.config.SettingName;
-import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
+import io.gossipdiscovery.internal.join.JoinFacts.Fact;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +66,22 @@ class JoinProblemTest {
         assertThat(seed.counters().snapshot().get("rejected." + counter)).isPositive();
         assertThat(seed.counters().snapshot().get("rejected.corrupt")).isZero();
         assertThat(later(seed)).isEmpty();
-        assertThat(node.diagnostics().seedEvidence().isRejected()).isEqualTo(seedCluster.equals("test"));
+        assertThat(node.join().facts().is(Fact.REJECTED)).isTrue();
+    }
+
+    @Test
+    void aSeedTellsARejectedNodeWhetherItHasAReadyPeer() {
+        Node seed = start(withKey("A"));
+        seed.register(Instance.of("gateway", "gateway-1", "127.0.0.1", 8080));
+        NodeClient stranger = new NodeClient(withKey("B"));
+        Address self = Address.parse(GONE);
+        assertThat(stranger.identify(address(seed), self).hasReadyPeer()).isFalse();
+
+        start(withKey("A").seeds(address(seed).toString()))
+                .register(Instance.of("orders", "orders-1", "127.0.0.1", 8081));
+
+        await("the seed says so")
+                .until(() -> stranger.identify(address(seed), self).hasReadyPeer());
     }
 
     @Test
@@ -72,13 +90,13 @@ class JoinProblemTest {
         long before = System.nanoTime();
         Node node = start(CONFIG.seeds(address(stranger).toString()));
 
-        await("the node is rejected").until(() -> node.diagnostics().belongsToOthers(address(stranger)));
+        await("the node is rejected").until(() -> node.join().rejection().isPresent());
 
         Problem problem = node.joinProblem(before).orElseThrow();
         assertThat(problem.severity()).isEqualTo(Problem.Severity.WARNING);
         assertThat(problem.detail())
                 .contains("may belong to another user", "To share a cluster, set the same security.key");
-        assertThat(node.diagnostics().seedEvidence().isRejected()).isFalse();
+        assertThat(node.join().facts().is(Fact.REJECTED)).isFalse();
         assertThat(node.members()).hasSize(1);
     }
 
@@ -90,7 +108,8 @@ class JoinProblemTest {
         await("the seed is known")
                 .until(() -> node.diagnostics().explainSeeds().toString().contains(GONE));
 
-        assertThat(node.joinProblem(before + PeerSearch.SILENCE.toNanos() - 1)).isEmpty();
+        assertThat(node.joinProblem(before + JoinProblems.SILENCE.toNanos() - 1))
+                .isEmpty();
         Problem problem = later(node).orElseThrow();
         assertThat(problem.severity()).isEqualTo(Problem.Severity.WARNING);
         assertThat(problem.detail())
@@ -103,7 +122,7 @@ class JoinProblemTest {
         assertThat(later(node)).isEmpty();
 
         peer.close();
-        await("the peer is dead").until(() -> node.view.peers() == 0);
+        await("the peer is dead").until(() -> !node.join().hasPeer());
         assertThat(later(node)).isEmpty();
     }
 
@@ -113,8 +132,7 @@ class JoinProblemTest {
         Node node = start(CONFIG.seeds(GONE), seeds::get);
         seeds.set(List.of(address(node)));
 
-        await("the node is a seed")
-                .until(() -> node.diagnostics().seedEvidence().mayBeFirst());
+        await("the node is a seed").until(() -> node.join().facts().is(Fact.IS_SEED));
 
         assertThat(later(node).orElseThrow().detail()).contains("normal for the first node");
     }
@@ -130,7 +148,7 @@ class JoinProblemTest {
         seed.close();
         await("the seed is dead").until(() -> !isLive(seed, node));
 
-        assertThat(node.joinProblem(before + PeerSearch.LOSS.toNanos() - 1)).isEmpty();
+        assertThat(node.joinProblem(before + JoinProblems.LOSS.toNanos() - 1)).isEmpty();
         Problem problem = afterLoss(node).orElseThrow();
         assertThat(problem.kind()).isEqualTo(ProblemKind.SEEDS_LOST);
         assertThat(problem.text())
@@ -180,7 +198,7 @@ class JoinProblemTest {
     }
 
     private static Optional<Problem> afterLoss(Node node) {
-        return node.joinProblem(System.nanoTime() + PeerSearch.LOSS.toNanos());
+        return node.joinProblem(System.nanoTime() + JoinProblems.LOSS.toNanos());
     }
 
     /** A socket on loopback sends nothing to this address, which is reserved for documentation. */
@@ -207,7 +225,7 @@ class JoinProblemTest {
     }
 
     private static Optional<Problem> later(Node node) {
-        return node.joinProblem(System.nanoTime() + PeerSearch.SILENCE.toNanos());
+        return node.joinProblem(System.nanoTime() + JoinProblems.SILENCE.toNanos());
     }
 
     private static NodeConfig withKey(String letter) {

@@ -23,6 +23,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -81,7 +82,9 @@ class NodeClientTest {
         assertThatExceptionOfType(NodeClient.WrongKeyException.class)
                 .isThrownBy(() -> new NodeClient(config(EncryptionKey.generate())).members(node));
         NodeConfig withSeed = config(EncryptionKey.generate()).seeds(node.toString());
-        assertThatExceptionOfType(NodeClient.WrongKeyException.class).isThrownBy(new NodeClient(withSeed)::catalog);
+        assertThatExceptionOfType(NodeClient.NoSeedException.class)
+                .isThrownBy(new NodeClient(withSeed)::catalog)
+                .matches(NodeClient.NoSeedException::isRejection);
     }
 
     @Test
@@ -128,7 +131,23 @@ class NodeClientTest {
         String seed = node.self().address().toString();
         NodeClient reader = new NodeClient(config(KEY).seeds("127.0.0.1:1", seed));
         assertThat(reader.catalog().services()).containsExactly("cart");
-        assertThatIOException().isThrownBy(this.reader::catalog).withMessage("the seeds lead to no address");
+        assertThatIOException().isThrownBy(this.reader::catalog).withMessageStartingWith("Found no address");
+    }
+
+    @Test
+    void aClientWithTheKeysOfAFinishedRotationIsRejectedOnlyOnce() throws IOException {
+        String old = "A".repeat(43) + "=";
+        String current = "B".repeat(42) + "A=";
+        GossipDiscovery node = nodes.startWith(config -> config.key(current));
+        NodeClient client = new NodeClient(config(old)
+                .security(it -> it.withKeys(List.of(old, current)))
+                .seeds(node.self().address().toString()));
+
+        for (int i = 0; i < 5; i++) {
+            client.catalog();
+        }
+
+        assertThat(node.diagnostics().counters()).containsEntry("rejected.unknown_key", 1L);
     }
 
     @Test

@@ -61,7 +61,7 @@ class PeerSearchTest {
                 IntStream.rangeClosed(1, 1000).mapToObj(it -> "127.0.0.1:" + it).toList();
 
         assertThat(nodes.startWith(config -> config.seeds(seeds)).diagnostics().explainSeeds())
-                .hasSize(PeerSearch.MAX_EXPLAINED + 1)
+                .hasSize(11)
                 .endsWith("and 990 more");
     }
 

@@ -45,7 +45,8 @@ class EncryptedTransportTest {
                 new PacketCipher("default", keys, new SecureRandom()),
                 new KeyWarnings(
                         new EventRecordingLogger(new SubstituteLogger("test", warnings, false), warnings),
-                        NodeConfig.lan().key(EncryptionKey.generate())));
+                        NodeConfig.lan().key(EncryptionKey.generate())),
+                () -> false);
         eventLoop.loop().submit(() -> encrypted.open(end)).syncUninterruptibly();
         Address address = Address.of(ip, encrypted.port());
 
@@ -62,7 +63,9 @@ class EncryptedTransportTest {
         end.send(
                 TransportKind.UDP,
                 address,
-                new PacketCipher("other", keys, new SecureRandom()).refusal().array());
+                new PacketCipher("other", keys, new SecureRandom())
+                        .refusal(false)
+                        .array());
         await("a refusal is passed on").until(() -> end.strangers.contains(end.address));
     }
 }

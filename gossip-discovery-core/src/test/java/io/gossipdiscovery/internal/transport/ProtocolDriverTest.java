@@ -218,9 +218,6 @@ class ProtocolDriverTest implements ProtocolDriver.Owner, MemberListener, Outbox
     }
 
     @Override
-    public void portAnswered(Address at, boolean isOpen) {}
-
-    @Override
     public void snapshotChanged(MemberSnapshot before, MemberSnapshot after) {
         if (observerThrows) {
             throw new IllegalStateException("a listener");

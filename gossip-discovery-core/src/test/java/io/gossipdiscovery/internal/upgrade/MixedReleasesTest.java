@@ -85,7 +85,7 @@ class MixedReleasesTest {
                 .containsExactlyInAnyOrder(
                         "Cannot exchange packets with " + address(seed) + ": " + CONFLICT,
                         "Cannot exchange packets with " + address(joiner) + ": " + CONFLICT);
-        assertThat(joiner.diagnostics().explainSeeds()).containsExactly(address(seed) + " (" + CONFLICT + ")");
+
         assertThat(seed.history().activity().rejections())
                 .anyMatch(it -> it.reason().equals("VERSION"));
     }

@@ -1,7 +1,9 @@
 package io.gossipdiscovery.spring.discovery;
 
-import io.gossipdiscovery.spring.internal.node.InitialViewWaiter;
+import io.gossipdiscovery.internal.join.JoinMonitor;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -59,14 +61,26 @@ public class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
      * Starts the node, which may block, and then waits without blocking until it has received the
      * cluster's member list.
      */
-    private Mono<Long> whenReady(@Nullable String service) {
+    private Mono<Boolean> whenReady(@Nullable String service) {
         return reactiveProbe()
                 .subscribeOn(Schedulers.boundedElastic())
                 // reactiveProbe() fails if the node has stopped. Ignore that error, because lookups
                 // can still use the node's last catalog.
                 .onErrorComplete(any -> client.isReady(service))
-                .thenMany(Flux.interval(InitialViewWaiter.POLL_INTERVAL))
-                .filter(any -> client.isReady(service))
-                .next();
+                .then(Mono.defer(() -> readyOrChanged(service)).repeatWhenEmpty(attempts -> attempts));
+    }
+
+    /** Emits a value if the member list is there, and otherwise completes at the next change. */
+    private Mono<Boolean> readyOrChanged(@Nullable String service) {
+        JoinMonitor join = client.join().orElse(null);
+        CompletableFuture<Void> change = join == null ? null : join.nextChange();
+        if (join == null || change == null || client.isReady(service)) {
+            return Mono.just(true);
+        }
+        join.refreshForWait();
+        return Mono.fromFuture(change, true)
+                .take(join.pause(Duration.ZERO))
+                .publishOn(Schedulers.boundedElastic()) // the change may come from the node's event loop
+                .then(Mono.empty());
     }
 }

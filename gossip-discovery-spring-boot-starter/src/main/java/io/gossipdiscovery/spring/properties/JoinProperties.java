@@ -11,20 +11,23 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param required Whether the application fails to start if it has not joined its cluster within
  *     'join.timeout'.
- * @param timeout Maximum time for which readiness waits for a seed that may still answer, counted
- *     from the start of the node. Default is 30s beyond loopback, or if 'join.required' is true. If
- *     you set it, a lookup waits as long too. Readiness waits without a limit while a seed rejects
- *     this node or its peers cannot reach it, unless this property is 0s.
+ * @param timeout Maximum time for which a seed, or an application that registers nothing, waits for
+ *     a seed that may still answer, counted from the start of the node. Default is 30s beyond
+ *     loopback, or if 'join.required' is true. If you set it, a lookup waits as long too. With 0s,
+ *     readiness waits only for 'join.ready-seeds'.
  * @param readySeeds Seeds that name only the nodes which the platform lists as ready, such as a
  *     second headless Service. If there are such nodes, this application is not ready before it has
  *     joined one of them. With a fallback, those whose gossip port is closed do not count.
+ * @param startAlone Whether an application that is not one of its own seeds becomes ready after
+ *     'join.timeout' although no seed answers. Callers then cannot find it.
  * @since 0.1.0
  */
 @UnstableApi
 public record JoinProperties(
         @DefaultValue("false") boolean required,
         @Nullable Duration timeout,
-        @DefaultValue List<String> readySeeds) {
+        @DefaultValue List<String> readySeeds,
+        @DefaultValue("false") boolean startAlone) {
 
     /** How long readiness waits for a seed by default, beyond loopback or if the join is required. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);

@@ -113,8 +113,7 @@ class ClientModeTest {
                         "shop", CLIENT, "gossip.discovery.security.key=", "gossip.discovery.security.key-file=" + key),
                 task -> new Thread(task).start());
 
-        await().atMost(LIMIT)
-                .until(() -> output.getAll().contains("not ready, because a seed of its cluster rejects it"));
+        await().atMost(LIMIT).until(() -> output.getAll().contains("not ready, because a seed rejects it"));
         assertThat(output).contains("another key");
         Files.writeString(key, EncryptionKey.readOnlyText(KEY));
 
@@ -124,7 +123,7 @@ class ClientModeTest {
     @ParameterizedTest
     @CsvSource({
         "cluster=other, another cluster name",
-        "seeds=127.0.0.1:1, 127.0.0.1:1 (Connection refused",
+        "seeds=127.0.0.1:1, 127.0.0.1:1 (connection refused",
         "seeds=file:missing.txt, missing.txt"
     })
     void aWrongSettingIsNamedInTheLogAndInHealth(String setting, String reason, CapturedOutput output) {

@@ -348,7 +348,7 @@ final class Cluster implements AutoCloseable {
 
     /** Lets the member of an instance announce a problem of its own. An empty detail ends it. */
     void announce(String id, ProblemKind kind, String detail) {
-        members.get(id).announce(kind, Optional.of(detail).filter(it -> !it.isEmpty()));
+        members.get(id).announcer().announce(kind, Optional.of(detail).filter(it -> !it.isEmpty()));
     }
 
     /** Changes the status of an instance. */

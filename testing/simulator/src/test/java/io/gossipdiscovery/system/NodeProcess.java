@@ -7,8 +7,8 @@ import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
+import io.gossipdiscovery.internal.join.JoinTracker;
 import io.gossipdiscovery.internal.node.CatalogDriver;
-import io.gossipdiscovery.internal.node.JoinTracker;
 import io.gossipdiscovery.internal.report.history.History;
 import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
@@ -247,7 +247,7 @@ final class NodeProcess implements CatalogDriver.Host {
     private List<SeedLookup> seeds() {
         return IntStream.of(firstSeeds)
                 .mapToObj(seed -> world.cluster.node(seed).address())
-                .map(it -> new SeedLookup(it.toString(), List.of(it), ""))
+                .map(it -> new SeedLookup(it.toString(), List.of(it), "", false))
                 .toList();
     }
 

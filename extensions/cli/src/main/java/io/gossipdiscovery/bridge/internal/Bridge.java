@@ -81,7 +81,7 @@ public final class Bridge implements AutoCloseable {
         context.config().ports().forEach((api, address) -> addresses.put(api, listen(api, address)));
         addresses.forEach((api, address) -> log.info("The bridge serves {} at {}", api, ServerPorts.text(address)));
         security.start();
-        context.node().announce(ProblemKind.BRIDGE_OPEN, security.openProblem());
+        context.node().announcer().announce(ProblemKind.BRIDGE_OPEN, security.openProblem());
         BackgroundLog.flush();
     }
 

@@ -5,14 +5,11 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.SharedResult;
 import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
-import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
-import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Collection;
@@ -29,7 +26,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Queries the nodes of a cluster on behalf of the commands. */
@@ -51,13 +47,15 @@ public final class ClusterClient {
 
     private final NodeConfig config;
     private final NodeClient reader;
-    private final Seeds seeds;
 
     /**
      * The nodes to try before the seeds: the node that answered last, followed by the live members
      * that it listed.
      */
     private final Set<Address> known = new LinkedHashSet<>();
+
+    /** The live members that the last answer has listed. */
+    private Set<Address> members = Set.of();
 
     /** The nodes that {@link #askFirst} does not wait for a second time. */
     private final Set<Address> silent = new HashSet<>();
@@ -70,7 +68,6 @@ public final class ClusterClient {
     public ClusterClient(NodeConfig config) {
         this.config = config;
         reader = new NodeClient(config);
-        seeds = Seeds.parse(config.seeds());
     }
 
     public NodeConfig config() {
@@ -92,69 +89,41 @@ public final class ClusterClient {
 
     /** Like {@link #view()}, but fetches the instances of only one service if one is given. */
     public ClusterView view(Optional<String> service) throws NoAnswerException {
-        Set<Address> candidates = new LinkedHashSet<>(known);
-        List<Address> seedAddresses = seeds.resolve();
-        candidates.addAll(seedAddresses);
-        NoAnswerException failure = null;
-        Set<String> lostHosts = new HashSet<>();
-        for (Address node : candidates) {
-            if (lostHosts.contains(node.host())
-                    && node.port() > DefaultSeeds.FIRST_PORT
-                    && node.port() <= DefaultSeeds.LAST_PORT) {
-                continue; // each of its default ports would take another timeout
-            }
-            try {
-                ClusterView view = view(node, seedAddresses.contains(node), service);
-                known.clear();
-                known.add(node);
-                known.addAll(view.live());
-                return view;
-            } catch (NoAnswerException e) {
-                if (e.isHostLost()) {
-                    lostHosts.add(node.host());
-                }
-                // Report a refused connection only if there is no other kind of failure. Refusals
-                // are normal with the default seeds, which are a range of mostly unused local
-                // ports.
-                if (failure == null || failure.isRefused() && !e.isRefused()) {
-                    failure = e;
-                }
-            }
+        try {
+            // Only a member is checked by its address, because a seed may be a load balancer or a forwarded port.
+            ClusterView view = reader.askSeeds(known, node -> view(node, !members.contains(node), service));
+            members = Set.copyOf(view.live());
+            known.clear();
+            known.add(view.node());
+            known.addAll(view.live());
+            return view;
+        } catch (NodeClient.NoSeedException e) {
+            throw e.getCause() instanceof IOException cause
+                    ? noAnswer(e.seed().orElseThrow(), cause)
+                    : new NoAnswerException(e.getMessage() + ". Is the name correct?", null);
         }
-        throw failure != null
-                ? failure
-                : new NoAnswerException(
-                        "Found no address for "
-                                + seeds.answers().stream()
-                                        .map(it ->
-                                                it.source() + (it.failure().isEmpty() ? "" : " (" + it.failure() + ")"))
-                                        .collect(Collectors.joining(", "))
-                                + ". Is the name correct?",
-                        null);
     }
 
     /** Fetches the members and the catalog from the node that advertises the given address. */
     public ClusterView view(Address node) throws NoAnswerException {
-        return view(node, false, Optional.empty());
-    }
-
-    private ClusterView view(Address node, boolean isSeed, Optional<String> service) throws NoAnswerException {
         try {
-            ReadOnlyRequest.Selections request = new ReadOnlyRequest.Selections(service);
-            return isSeed
-                    ? new ClusterView(
-                            node,
-                            reader.membersOfSeed(node),
-                            reader.requestFromSeed(node, request).catalog())
-                    : new ClusterView(
-                            node,
-                            reader.members(node),
-                            reader.request(node, request).catalog());
-        } catch (NodeClient.VersionConflictException | NodeClient.WrongNodeException e) {
-            throw new NoAnswerException(e.getMessage() + ".", e);
+            return view(node, false, Optional.empty());
         } catch (IOException e) {
             throw noAnswer(node, e);
         }
+    }
+
+    private ClusterView view(Address node, boolean isSeed, Optional<String> service) throws IOException {
+        ReadOnlyRequest.Selections request = new ReadOnlyRequest.Selections(service);
+        return isSeed
+                ? new ClusterView(
+                        node,
+                        reader.membersOfSeed(node),
+                        reader.requestFromSeed(node, request).catalog())
+                : new ClusterView(
+                        node,
+                        reader.members(node),
+                        reader.request(node, request).catalog());
     }
 
     /**
@@ -214,6 +183,10 @@ public final class ClusterClient {
     }
 
     private static NoAnswerException noAnswer(Address node, IOException failure) {
+        if (failure instanceof NodeClient.VersionConflictException
+                || failure instanceof NodeClient.WrongNodeException) {
+            return new NoAnswerException(failure.getMessage() + ".", failure);
+        }
         return new NoAnswerException("No node answers at " + node + ": " + explain(failure), failure);
     }
 
@@ -261,17 +234,6 @@ public final class ClusterClient {
 
         private NoAnswerException(String message, @Nullable IOException cause) {
             super(message, cause);
-        }
-
-        /** Only its message tells a timeout of the connection from one of a frozen process. */
-        private boolean isHostLost() {
-            return getCause() instanceof NoRouteToHostException
-                    || getCause() instanceof SocketTimeoutException it
-                            && "Connect timed out".equalsIgnoreCase(it.getMessage());
-        }
-
-        private boolean isRefused() {
-            return getCause() instanceof ConnectException;
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.cli.internal;
 
 import io.gossipdiscovery.internal.common.HostPort;
-import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
+import io.gossipdiscovery.internal.config.DefaultSeeds;
 import io.gossipdiscovery.model.Address;
 import java.util.List;
 

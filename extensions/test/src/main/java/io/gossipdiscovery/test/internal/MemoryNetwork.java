@@ -2,7 +2,9 @@ package io.gossipdiscovery.test.internal;
 
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
+import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.join.SeedAnswer;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.transport.EventLoopThread;
@@ -63,6 +65,13 @@ public final class MemoryNetwork {
             } else {
                 Network.super.probe(check, threads, listener); // calls use real sockets
             }
+        }
+
+        @Override
+        public SeedAnswer identify(NodeClient client, Address seed, Address self) {
+            return resultAt(seed) == TcpProbe.Result.REFUSED
+                    ? SeedAnswer.of(SeedAnswer.Kind.REFUSED, "connection refused")
+                    : SeedAnswer.of(SeedAnswer.Kind.NO_REPLY, "no reply");
         }
 
         private TcpProbe.Result resultAt(Address node) {

@@ -17,8 +17,12 @@ import java.util.function.Predicate;
  * @param hasPeer whether the seed has joined another node, and still gets replies
  * @param isNew whether the seed has run for less than {@link #SETTLING_TIME}
  * @param pause how long the client must wait before it asks again
+ * @param lost the members that the seed has declared dead. If their instances are missing, that may be due to the seed's
+ *     own network. The list is empty if no bucket has changed
  */
-public record CatalogUpdate(NodeId seed, boolean hasPeer, boolean isNew, Duration pause, List<Bucket> changed) {
+public record CatalogUpdate(
+        NodeId seed, boolean hasPeer, boolean isNew, Duration pause, List<Bucket> changed, List<NodeId> lost) {
+
     /** The number of buckets. Changing it changes the wire format. */
     public static final int BUCKETS = 64;
 
@@ -59,7 +63,7 @@ public record CatalogUpdate(NodeId seed, boolean hasPeer, boolean isNew, Duratio
                 .map(it -> new Bucket(
                         it.index, it.hash, it.entries.stream().filter(isWanted).toList()))
                 .toList();
-        return new CatalogUpdate(seed, hasPeer, isNew, pause, filtered);
+        return new CatalogUpdate(seed, hasPeer, isNew, pause, filtered, lost);
     }
 
     CatalogUpdate readOrWrite(Codec codec) {
@@ -68,6 +72,7 @@ public record CatalogUpdate(NodeId seed, boolean hasPeer, boolean isNew, Duratio
                 codec.flag(hasPeer),
                 codec.flag(isNew),
                 Duration.ofMillis(codec.varint(pause.toMillis(), MAX_PAUSE.toMillis())),
-                codec.list(changed, Bucket.of(0, List.of()), it -> it.readOrWrite(codec)));
+                codec.list(changed, Bucket.of(0, List.of()), it -> it.readOrWrite(codec)),
+                codec.isReading() && !codec.hasRemaining() ? List.of() : codec.list(lost, Codec.ANY_NODE, codec::node));
     }
 }

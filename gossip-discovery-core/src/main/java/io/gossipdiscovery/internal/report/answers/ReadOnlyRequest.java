@@ -297,7 +297,7 @@ public sealed interface ReadOnlyRequest<R> {
 
         @Override
         public CatalogUpdate anyResponse() {
-            return new CatalogUpdate(Codec.ANY_NODE, false, false, Duration.ZERO, List.of());
+            return new CatalogUpdate(Codec.ANY_NODE, false, false, Duration.ZERO, List.of(), List.of());
         }
     }
 }

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Logs one warning for each peer that supports none of this node's wire format versions.
@@ -23,12 +22,6 @@ public final class IncompatiblePeerLogger implements SwimListener {
     static final int MAX_WARNINGS = 16;
 
     static final Duration PERIOD = Duration.ofMinutes(10);
-
-    /**
-     * How long after a peer's last incompatible packet {@link #about} still reports the version
-     * conflict.
-     */
-    private static final Duration CURRENT = Duration.ofMinutes(1);
 
     /** Maximum number of peers to remember. A forgotten one can be logged again. */
     private static final int MAX_PEERS = 1024;
@@ -55,32 +48,13 @@ public final class IncompatiblePeerLogger implements SwimListener {
         Conflict last = conflicts.get(peer);
         boolean wasLogged = last != null && last.isLogged && last.theirs.equals(theirs);
         boolean mustLog = !wasLogged && warnings < MAX_WARNINGS;
-        Conflict conflict = new Conflict(from, own, theirs, now, wasLogged || mustLog);
+        Conflict conflict = new Conflict(theirs, wasLogged || mustLog);
         conflicts.put(peer, conflict);
         if (mustLog) {
             warnings++;
-            warn.accept("Cannot exchange packets with " + peer + ": " + conflict.text());
+            warn.accept("Cannot exchange packets with " + peer + ": " + own.explainConflict(theirs, "this node"));
         }
     }
 
-    /**
-     * Returns a message that describes the protocol version mismatch with the node at the given
-     * address, or null if no mismatch was seen recently.
-     */
-    public synchronized @Nullable String about(Address address) {
-        for (Map.Entry<Address, Conflict> entry : conflicts.entrySet()) {
-            Conflict conflict = entry.getValue();
-            if ((entry.getKey().equals(address) || conflict.from.equals(address))
-                    && nanoClock.getAsLong() - conflict.nanos < CURRENT.toNanos()) {
-                return conflict.text();
-            }
-        }
-        return null;
-    }
-
-    private record Conflict(Address from, WireVersions own, WireVersions theirs, long nanos, boolean isLogged) {
-        String text() {
-            return own.explainConflict(theirs, "this node");
-        }
-    }
+    private record Conflict(WireVersions theirs, boolean isLogged) {}
 }

@@ -3,6 +3,7 @@ package io.gossipdiscovery.internal.swim.sync;
 import static io.gossipdiscovery.internal.config.Setting.JOIN_INTERVAL;
 import static io.gossipdiscovery.internal.config.Setting.REJOIN_INTERVAL;
 
+import io.gossipdiscovery.internal.config.DefaultSeeds;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
 import io.gossipdiscovery.internal.swim.membership.FormerMembers;
@@ -20,9 +21,8 @@ import io.gossipdiscovery.model.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Joins the cluster and heals partitions. While this node has no peers, it pings the seeds.
@@ -41,9 +41,6 @@ public final class Joiner {
 
     /** One in this many rounds uses TCP, in case UDP is blocked. */
     private static final int ROUNDS_PER_TCP_ROUND = 3;
-
-    /** The number of addresses for which a seed without a port stands. */
-    private static final int PORTS_OF_A_MACHINE = 10;
 
     private static final int INITIAL_ROUNDS = 10;
 
@@ -94,12 +91,9 @@ public final class Joiner {
      * The ports of loopback stay separate, because a node has no other way to find the nodes there.
      */
     private List<List<Address>> group(List<Address> addresses) {
-        Map<String, List<Address>> byHost =
-                addresses.stream().filter(it -> !it.isLoopback()).collect(Collectors.groupingBy(Address::host));
-        byHost.values().removeIf(it -> it.size() != PORTS_OF_A_MACHINE);
-        return seeds.stream()
-                .map(it -> byHost.getOrDefault(it.host(), List.of(it)))
-                .distinct()
+        return DefaultSeeds.group(addresses).stream()
+                .flatMap(it -> it.get(0).isLoopback() ? it.stream().map(List::of) : Stream.of(it))
+                .filter(it -> !it.equals(List.of(members.self().address())))
                 .toList();
     }
 

@@ -216,12 +216,14 @@ public final class PacketCipher {
     /**
      * Builds the reply to a packet with another key or cluster name. The reply carries the id of this
      * node's key and the tag of its cluster, so that the sender can tell a wrong key from another cluster.
+     *
+     * @param hasReadyPeer lets the sender tell a running cluster from a lonely node with a stale key
      */
-    public ByteBuffer refusal() {
+    public ByteBuffer refusal(boolean hasReadyPeer) {
         return ByteBuffer.allocate(REFUSAL_BYTES)
                 .putShort(MAGIC)
                 .put((byte) keys.first().id())
-                .put((byte) 0)
+                .put((byte) (hasReadyPeer ? 1 : 0))
                 .putLong(prefix.clusterTag())
                 .flip();
     }
@@ -229,6 +231,11 @@ public final class PacketCipher {
     /** Returns whether a {@linkplain #isRefusal refusal} comes from a node with the same cluster name. Thread-safe. */
     public boolean isOfOwnCluster(ByteBuffer refusal) {
         return refusal.getLong(refusal.position() + CLUSTER_AT) == prefix.clusterTag();
+    }
+
+    /** Returns whether a {@linkplain #isRefusal refusal} comes from a node with a ready peer. Anybody can forge this. */
+    public static boolean hasReadyPeer(ByteBuffer refusal) {
+        return (refusal.get(refusal.position() + KEY_AT + 1) & 1) != 0;
     }
 
     /** Returns whether the packet is a peer's notice that it cannot decrypt this node's packets. */

@@ -36,7 +36,7 @@ record FileSeed(String location, int ownPort) implements SeedSource {
         String problem = invalid.isEmpty() ? "" : describe(invalid);
         boolean isNew = !problem.equals(PROBLEMS.put(location, problem));
         if (!invalid.isEmpty() && seeds.isEmpty()) {
-            throw new IllegalStateException(problem);
+            throw new IllegalArgumentException(problem);
         }
         if (!invalid.isEmpty() && isNew) {
             log.warn("Using only the valid lines of the seed {}, because {}", location, problem);

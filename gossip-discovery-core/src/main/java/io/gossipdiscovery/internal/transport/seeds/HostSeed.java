@@ -2,6 +2,7 @@ package io.gossipdiscovery.internal.transport.seeds;
 
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.common.HostPort;
+import io.gossipdiscovery.internal.config.DefaultSeeds;
 import io.gossipdiscovery.model.Address;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

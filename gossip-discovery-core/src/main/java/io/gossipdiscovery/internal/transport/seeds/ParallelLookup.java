@@ -67,9 +67,9 @@ final class ParallelLookup {
 
     private static SeedLookup lookUp(SeedSource source) {
         try {
-            return SeedLookup.of(source, source.resolve(), "");
+            return SeedLookup.found(source, source.resolve());
         } catch (RuntimeException e) {
-            return SeedLookup.of(source, List.of(), String.valueOf(e.getMessage()));
+            return SeedLookup.failed(source, List.of(), e);
         }
     }
 }

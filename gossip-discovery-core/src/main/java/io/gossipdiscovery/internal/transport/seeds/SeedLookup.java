@@ -1,13 +1,10 @@
 package io.gossipdiscovery.internal.transport.seeds;
 
 import io.gossipdiscovery.config.SeedSource;
+import io.gossipdiscovery.internal.config.DefaultSeeds;
 import io.gossipdiscovery.model.Address;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * The latest lookup of a seed. Immutable.
@@ -15,17 +12,33 @@ import java.util.stream.Collectors;
  * @param source the text of the seed in the settings, or the {@code toString} of its source
  * @param addresses the last addresses that it gave
  * @param failure why the last lookup failed, or empty
+ * @param isUnreadable whether the seed is a file that is missing or invalid
  */
-public record SeedLookup(String source, List<Address> addresses, String failure) {
+public record SeedLookup(String source, List<Address> addresses, String failure, boolean isUnreadable) {
 
     private static final String PENDING = "no answer yet";
 
-    static SeedLookup of(SeedSource source, List<Address> addresses, String failure) {
-        return new SeedLookup(source.toString(), addresses, failure);
+    static SeedLookup found(SeedSource source, List<Address> addresses) {
+        return new SeedLookup(source.toString(), addresses, "", false);
+    }
+
+    static SeedLookup failed(SeedSource source, List<Address> earlier, Throwable cause) {
+        String failure = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+        // A file reports names without an address by another exception.
+        return new SeedLookup(
+                source.toString(),
+                earlier,
+                failure,
+                source instanceof FileSeed && cause instanceof IllegalArgumentException);
     }
 
     static SeedLookup pending(SeedSource source) {
-        return of(source, List.of(), PENDING);
+        return new SeedLookup(source.toString(), List.of(), PENDING, false);
+    }
+
+    /** Returns the addresses that a new node would find, which are none if the last lookup has failed. */
+    public List<Address> current() {
+        return failure.isEmpty() ? addresses : List.of();
     }
 
     /** Returns whether the lookup has neither succeeded nor failed yet. */
@@ -33,22 +46,9 @@ public record SeedLookup(String source, List<Address> addresses, String failure)
         return failure.equals(PENDING);
     }
 
-    /** Returns the addresses that are still missing, given those that have been reached. */
-    public List<Address> missing(Predicate<Address> isReached) {
-        return missingGroups(isReached).stream().flatMap(List::stream).toList();
-    }
-
-    /** Returns the missing addresses in groups. A group is one address, or the default ports of one host in order. */
+    /** Returns the {@linkplain DefaultSeeds#group groups} of addresses of which none has been reached. */
     public List<List<Address>> missingGroups(Predicate<Address> isReached) {
-        Set<Address> all = Set.copyOf(addresses);
-        Function<Address, Address> group = it -> DefaultSeeds.ports().anyMatch(port -> port == it.port())
-                        && DefaultSeeds.ports().mapToObj(it::withPort).allMatch(all::contains)
-                ? it.withPort(DefaultSeeds.FIRST_PORT)
-                : it;
-        return addresses.stream()
-                .collect(Collectors.groupingBy(group, LinkedHashMap::new, Collectors.toList()))
-                .values()
-                .stream()
+        return DefaultSeeds.group(addresses).stream()
                 .filter(it -> it.stream().noneMatch(isReached))
                 .toList();
     }

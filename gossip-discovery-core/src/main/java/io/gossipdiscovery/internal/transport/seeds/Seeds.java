@@ -4,9 +4,9 @@ import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.common.TextFile;
 import io.gossipdiscovery.internal.config.BindConfig;
+import io.gossipdiscovery.internal.config.DefaultSeeds;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.model.Address;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -119,16 +119,10 @@ public final class Seeds implements SeedSource {
         return sources.stream().map(source -> source.answer).toList();
     }
 
-    /**
-     * Returns the addresses by port. A client that tries them in turn thus gets to the next machine
-     * without first waiting for each default port of a lost one.
-     */
     @Override
     public List<Address> resolve() {
         resolve(Runnable::run, found -> {});
-        return addresses().stream()
-                .sorted(Comparator.comparingInt(Address::port))
-                .toList();
+        return addresses();
     }
 
     /**
@@ -192,7 +186,8 @@ public final class Seeds implements SeedSource {
         return addresses().stream().allMatch(Address::isLoopback);
     }
 
-    private List<Address> addresses() {
+    /** Returns the latest addresses of all seeds. */
+    public List<Address> addresses() {
         return sources.stream()
                 .flatMap(source -> source.answer.addresses().stream())
                 .distinct()
@@ -221,7 +216,7 @@ public final class Seeds implements SeedSource {
 
         void lookUp() {
             try {
-                answer = SeedLookup.of(source, List.copyOf(source.resolve()), "");
+                answer = SeedLookup.found(source, List.copyOf(source.resolve()));
                 if (isFailing) {
                     log.info("Found seed {} again", source);
                 }
@@ -230,10 +225,9 @@ public final class Seeds implements SeedSource {
                 if (Thread.currentThread().isInterrupted()) {
                     return; // the node is closing
                 }
-                String failure = e.getMessage() == null ? e.toString() : e.getMessage();
-                answer = SeedLookup.of(source, answer.addresses(), failure);
+                answer = SeedLookup.failed(source, answer.addresses(), e);
                 if (!isFailing) {
-                    log.warn("Cannot look up seed {}: {}", source, failure);
+                    log.warn("Cannot look up seed {}: {}", source, answer.failure());
                 }
                 isFailing = true;
             } finally {

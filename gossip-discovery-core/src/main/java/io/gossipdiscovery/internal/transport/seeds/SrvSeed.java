@@ -56,7 +56,10 @@ record SrvSeed(String name, String servers) implements SeedSource {
             String target = fields[3].replaceFirst("\\.$", "");
             // An empty target means "no service".
             if (!target.isEmpty() && !fields[2].equals("0")) {
-                hosts.add(HostSeed.of(target + ":" + fields[2]));
+                // Without its final dot, a name would first be tried in the search domains. They do not apply to
+                // localhost.
+                boolean isName = HostPort.ip(target).isEmpty() && !target.equals("localhost");
+                hosts.add(HostSeed.of(target + (isName ? ".:" : ":") + fields[2]));
             }
         }
         return hosts;

@@ -71,9 +71,6 @@ class SupervisorTest implements Supervisor.Owner, ProtocolDriver.Owner {
     public void iterationEnded(Swim swim) {}
 
     @Override
-    public void portAnswered(Address at, boolean isOpen) {}
-
-    @Override
     public Optional<byte[]> readOnlyRequestReceived(Swim swim, byte[] request) {
         return Optional.empty();
     }

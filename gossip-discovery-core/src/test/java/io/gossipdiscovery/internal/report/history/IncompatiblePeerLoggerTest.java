@@ -26,12 +26,6 @@ class IncompatiblePeerLoggerTest {
         String text =
                 "it speaks wire version 1 and this node speaks versions 2 to 3, so upgrade gossip-discovery there";
         assertThat(lines).containsExactly("Cannot exchange packets with 10.0.0.1:7946: " + text);
-        assertThat(conflicts.about(PEER)).isEqualTo(text);
-        assertThat(conflicts.about(NAT)).isEqualTo(text);
-        assertThat(conflicts.about(PEER.withPort(1))).isNull();
-
-        now += IncompatiblePeerLogger.PERIOD.toNanos();
-        assertThat(conflicts.about(PEER)).isNull();
     }
 
     @Test

@@ -57,19 +57,12 @@ class SeedsTest {
     void aHostWithoutAPortIsReachedAtAnyDefaultPort() {
         SeedLookup host = Seeds.lookUpEach(NodeConfig.lan().seeds("10.0.0.8")).get(0);
 
-        assertThat(host.missing(any -> false)).hasSize(10).contains(Address.of("10.0.0.8", 7955));
-        assertThat(host.missing(it -> it.port() == 7947)).isEmpty();
+        assertThat(host.missingGroups(any -> false).get(0)).hasSize(10).contains(Address.of("10.0.0.8", 7955));
+        assertThat(host.missingGroups(it -> it.port() == 7947)).isEmpty();
         assertThat(Seeds.lookUpEach(NodeConfig.lan().seeds("10.0.0.8:7946"))
                         .get(0)
-                        .missing(it -> it.port() == 7947))
+                        .missingGroups(it -> it.port() == 7947))
                 .hasSize(1);
-    }
-
-    @Test
-    void aClientTriesEachMachineBeforeTheNextPort() {
-        assertThat(Seeds.parse(List.of("10.0.0.8", "10.0.0.9")).resolve())
-                .map(Address::toString)
-                .startsWith("10.0.0.8:7946", "10.0.0.9:7946", "10.0.0.8:7947");
     }
 
     @Test

@@ -69,7 +69,9 @@ class SrvSeedTest {
         assertThat(seed.resolve()).containsExactly(Address.parse("127.0.0.8:7946"));
 
         server.answers(new Srv(7946, none));
-        assertThatThrownBy(seed::resolve).hasMessageStartingWith("unknown host " + none);
+        assertThatThrownBy(seed::resolve)
+                .as("the name is absolute, so no search domain applies")
+                .hasMessageStartingWith("unknown host " + none + ".");
     }
 
     @ParameterizedTest

@@ -148,12 +148,10 @@ public final class ConfigServerLookup
             long startNanos = System.nanoTime();
             try {
                 return reader.catalog();
-            } catch (IOException e) {
+            } catch (NodeClient.NoSeedException e) {
                 // Without a configured key, the node that refuses may be another user's, and the right one may still
                 // start.
-                boolean isFinal = e instanceof NodeClient.VersionConflictException
-                        || e instanceof NodeClient.WrongKeyException
-                                && !config.security().usesUserKey();
+                boolean isFinal = e.isRejection() && !config.security().usesUserKey();
                 long spentNanos = waitedNanos.addAndGet(System.nanoTime() - startNanos + RETRY_NANOS);
                 if (isFinal
                         || spentNanos >= limit.toNanos()

@@ -4,8 +4,8 @@ import static io.gossipdiscovery.spring.internal.properties.InvalidGossipPropert
 
 import io.gossipdiscovery.internal.common.UrlParts;
 import io.gossipdiscovery.internal.config.BindConfig;
+import io.gossipdiscovery.internal.config.DefaultSeeds;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;

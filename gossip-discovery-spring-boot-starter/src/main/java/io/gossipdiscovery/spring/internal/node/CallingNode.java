@@ -2,8 +2,10 @@ package io.gossipdiscovery.spring.internal.node;
 
 import io.gossipdiscovery.internal.catalog.AnswerTracker;
 import io.gossipdiscovery.internal.catalog.ServiceAnswers.Unresponsive;
+import io.gossipdiscovery.internal.join.JoinMonitor;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.util.List;
+import java.util.Optional;
 
 /** A member or a client, which knows whether instances answer the calls of its application. */
 public interface CallingNode extends GossipNode {
@@ -12,4 +14,10 @@ public interface CallingNode extends GossipNode {
 
     /** Returns the instances that are up, but have long left the application's calls unanswered. */
     List<Unresponsive> unresponsive();
+
+    /** Returns what is known about the join, or empty while the node is not running. */
+    Optional<JoinMonitor> join();
+
+    /** Returns whether the node can meet only nodes on this machine. */
+    boolean isLoopback();
 }

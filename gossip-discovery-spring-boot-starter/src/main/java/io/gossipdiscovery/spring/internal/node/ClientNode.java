@@ -7,6 +7,7 @@ import io.gossipdiscovery.internal.catalog.AnswerTracker;
 import io.gossipdiscovery.internal.catalog.ServiceAnswers.Unresponsive;
 import io.gossipdiscovery.internal.client.SeedPoller;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.join.JoinMonitor;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -24,16 +24,15 @@ import org.springframework.context.SmartLifecycle;
 /** Stands in for the node in client mode, and answers from the catalog that it reads from a seed. Thread-safe. */
 public final class ClientNode implements CallingNode, SmartLifecycle, AutoCloseable, AopInfrastructureBean {
     private final NodeConfig config;
-    private final boolean hasOwnSeeds;
+
     private final boolean isLoopback;
     private final Duration lookupLimit;
     private final SeedPoller poller;
-    private final long startNanos = System.nanoTime();
 
     /** Starts to ask the seeds at once, so that other beans can look up services while they are created. */
     public ClientNode(GossipDiscoveryProperties properties, List<SeedSource> moreSeeds) {
         config = ConfigMapping.toReaderConfig(properties);
-        hasOwnSeeds = properties.seeds() != null && !config.seeds().isEmpty() || !moreSeeds.isEmpty();
+        boolean hasOwnSeeds = properties.seeds() != null && !config.seeds().isEmpty() || !moreSeeds.isEmpty();
         Seeds seeds = Seeds.of(config, moreSeeds);
         isLoopback = seeds.isLiteral() && seeds.isLoopback();
         if (seeds.isLiteral() && !isLoopback && config.security().usesUserKey()) {
@@ -48,7 +47,12 @@ public final class ClientNode implements CallingNode, SmartLifecycle, AutoClosea
         poller.start();
     }
 
-    /** Returns whether all seeds are on this machine. */
+    @Override
+    public Optional<JoinMonitor> join() {
+        return isRunning() ? Optional.of(poller.join()) : Optional.empty();
+    }
+
+    @Override
     public boolean isLoopback() {
         return isLoopback;
     }
@@ -95,8 +99,8 @@ public final class ClientNode implements CallingNode, SmartLifecycle, AutoClosea
 
     @Override
     public Catalog awaitCatalog() {
-        while (!isCatalogReady(null) && InitialViewWaiter.canBlock()) {
-            LockSupport.parkNanos(InitialViewWaiter.POLL_INTERVAL.toNanos());
+        if (!isCatalogReady(null) && InitialViewWaiter.canBlock()) {
+            poller.join().await(() -> isCatalogReady(null), lookupLimit);
         }
         return catalog();
     }
@@ -108,7 +112,7 @@ public final class ClientNode implements CallingNode, SmartLifecycle, AutoClosea
 
     @Override
     public Duration timeSinceStart() {
-        return Duration.ofNanos(System.nanoTime() - startNanos);
+        return poller.join().elapsed();
     }
 
     /** The first round gets more time, because a lost seed delays the request to the next one. */
@@ -146,57 +150,5 @@ public final class ClientNode implements CallingNode, SmartLifecycle, AutoClosea
     @Override
     public int getPhase() {
         return PHASE;
-    }
-
-    /** A client has joined when a seed has answered. It cannot start a cluster, so it waits for any configured seed. */
-    JoinAttempt attempt() {
-        return new JoinAttempt() {
-            @Override
-            public boolean hasJoined() {
-                return status().seed() != null;
-            }
-
-            @Override
-            public JoinGate.ReadyNodes readyNodes() {
-                return JoinGate.ReadyNodes.NOT_CONFIGURED;
-            }
-
-            @Override
-            public boolean areSeedsUnknown() {
-                return false;
-            }
-
-            @Override
-            public boolean maySeedAnswer() {
-                return hasOwnSeeds;
-            }
-
-            @Override
-            public boolean isRejected() {
-                return hasOwnSeeds && !config.security().usesUserKey() && status().isRejected();
-            }
-
-            @Override
-            public boolean isUnreachable() {
-                return false;
-            }
-
-            @Override
-            public List<?> progress() {
-                return List.of(hasJoined());
-            }
-
-            @Override
-            public List<String> explainSeeds() {
-                return status().tried();
-            }
-
-            @Override
-            public Optional<String> harmOfContinuing() {
-                return hasOwnSeeds && !hasJoined()
-                        ? Optional.of("no seed has answered, so it finds no service")
-                        : Optional.empty();
-            }
-        };
     }
 }

@@ -16,11 +16,11 @@ import static io.gossipdiscovery.spring.internal.properties.InvalidGossipPropert
 import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.internal.config.BindConfig;
+import io.gossipdiscovery.internal.config.DefaultSeeds;
 import io.gossipdiscovery.internal.config.InvalidSettingException;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.Setting;
 import io.gossipdiscovery.internal.config.SettingName;
-import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.NodeMetadata;
 import io.gossipdiscovery.spring.internal.network.BindMapping;

@@ -9,9 +9,10 @@ import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.ServiceAnswers.Unresponsive;
 import io.gossipdiscovery.internal.catalog.records.InstanceHostValidator;
 import io.gossipdiscovery.internal.config.BindConfig;
+import io.gossipdiscovery.internal.config.DefaultSeeds;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.join.JoinMonitor;
 import io.gossipdiscovery.internal.node.Node;
-import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.network.BindMapping;
@@ -113,7 +114,12 @@ public final class NodeLifecycle implements CallingNode, SmartLifecycle, AutoClo
         return config;
     }
 
-    /** Returns whether the node listens only on loopback. */
+    @Override
+    public Optional<JoinMonitor> join() {
+        return runningNode().map(Node::join);
+    }
+
+    @Override
     public boolean isLoopback() {
         return config.bind().isLoopback();
     }
@@ -181,8 +187,8 @@ public final class NodeLifecycle implements CallingNode, SmartLifecycle, AutoClo
 
     @Override
     public Duration timeSinceStart() {
-        InitialViewWaiter view = viewWaiter;
-        return view == null ? Duration.ZERO : view.elapsed();
+        Node node = latest;
+        return node == null ? Duration.ZERO : node.join().elapsed();
     }
 
     private Catalog awaitView(@Nullable String service) {
@@ -214,7 +220,7 @@ public final class NodeLifecycle implements CallingNode, SmartLifecycle, AutoClo
 
     /** Tells the cluster which health indicators of this application fail. Does nothing while the node is not running. */
     public void announceFailingIndicators(List<String> names) {
-        runningNode().ifPresent(it -> it.announceFailingIndicators(names));
+        runningNode().ifPresent(it -> it.announcer().announceFailingIndicators(names));
     }
 
     /** Calls the listener with the running node, if there is one, and with each node that starts later. */
@@ -230,8 +236,8 @@ public final class NodeLifecycle implements CallingNode, SmartLifecycle, AutoClo
             Node node = startNode();
             latest = node;
             running = true;
-            List<String> defaultSeeds = DefaultSeeds.of(node.self().address());
-            viewWaiter = new InitialViewWaiter(node, joinTimeout, defaultSeeds);
+
+            viewWaiter = new InitialViewWaiter(node, joinTimeout, node.join().hasDefaultSeeds());
             startListeners.forEach(it -> it.accept(node));
         }
     }

@@ -1,20 +1,23 @@
 package io.gossipdiscovery.spring.internal.node;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.join.JoinFacts;
+import io.gossipdiscovery.internal.join.JoinFacts.Fact;
+import io.gossipdiscovery.internal.join.JoinFacts.ReadyNodes;
+import io.gossipdiscovery.internal.join.JoinGate;
+import io.gossipdiscovery.internal.join.JoinGate.Reason;
+import io.gossipdiscovery.internal.join.JoinMonitor;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.spring.internal.node.JoinGate.Reason;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
-import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.properties.JoinProperties;
+import io.gossipdiscovery.spring.spi.RegistryMerger;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,40 +39,41 @@ public final class StartupJoin implements ApplicationRunner, Ordered, AopInfrast
 
     private static final Logger log = LoggerFactory.getLogger(StartupJoin.class);
 
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-
-    /** The interval at which DNS and the seeds are checked again. Any progress of the join triggers an earlier check. */
-    private static final Duration RECHECK = Duration.ofSeconds(1);
-
     /** A normal join ends within this time after the node's start, so a warning is logged only afterwards. */
     private static final Duration QUIET_TIME = Duration.ofSeconds(5);
 
-    private final GossipNode node;
+    private final CallingNode node;
     private final ConfigurableApplicationContext context;
-    private final JoinGate gate;
+    private final GossipDiscoveryProperties properties;
     private final List<String> readySeeds;
-    /** Is empty while the node is not running. */
-    private final Supplier<Optional<JoinAttempt>> attempt;
+
+    private final boolean hasFallback;
 
     private volatile @Nullable String reasonToWait;
     private volatile boolean isWaiting;
     private volatile boolean isOver;
 
-    public StartupJoin(GossipNode node, GossipDiscoveryProperties properties, ConfigurableApplicationContext context) {
+    public StartupJoin(CallingNode node, GossipDiscoveryProperties properties, ConfigurableApplicationContext context) {
         this.node = node;
         this.context = context;
+        this.properties = properties;
         readySeeds = ConfigMapping.readySeeds(properties);
-        boolean isLoopback;
-        if (node instanceof ClientNode client) {
-            isLoopback = client.isLoopback();
-            attempt = () -> Optional.of(client.attempt());
-        } else {
-            NodeLifecycle member = (NodeLifecycle) node;
-            boolean hasFallback = StringUtils.hasText(properties.loadBalancer().fallback());
-            isLoopback = member.isLoopback();
-            attempt = () -> member.runningNode().map(it -> new JoinGateInputs(it, readySeeds, hasFallback));
-        }
-        gate = JoinGate.of(properties.join(), defaultTimeout(isLoopback, properties));
+
+        hasFallback = StringUtils.hasText(properties.loadBalancer().fallback());
+    }
+
+    private JoinGate gate() {
+        JoinProperties join = properties.join();
+        boolean isMigrating = context.getBeanNamesForType(RegistryMerger.class, true, false).length > 0;
+        return new JoinGate(
+                join.timeout() != null || join.required()
+                        ? join.waitingTime()
+                        : defaultTimeout(node.isLoopback(), properties),
+                join.required(),
+                Duration.ZERO.equals(join.timeout()),
+                join.startAlone() || hasFallback || isMigrating,
+                context.containsBean("servletContext")
+                        || context.getEnvironment().containsProperty("local.server.port"));
     }
 
     /** On loopback, a seed answers at once, and the default ports may belong to other projects. */
@@ -94,7 +98,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered, AopInfrast
     @Override
     public void run(ApplicationArguments arguments) {
         isWaiting = true;
-        attempt.get().ifPresent(this::await);
+        node.join().ifPresent(this::await);
         isWaiting = false;
         if (context.isClosed()) {
             log.info("The start ends here, because the application is shutting down");
@@ -120,63 +124,80 @@ public final class StartupJoin implements ApplicationRunner, Ordered, AopInfrast
         return HIGHEST_PRECEDENCE;
     }
 
-    private void await(JoinAttempt facts) {
-        Set<Reason> logged = EnumSet.noneOf(Reason.class);
-        Duration doubtedAt = node.timeSinceStart();
-        while (canWait()) {
-            List<?> seen = progress(facts);
-            Duration now = node.timeSinceStart();
-            Reason reason = gate.reasonToWait(facts, now, now.minus(doubtedAt)).orElse(null);
-            reasonToWait = reason == null ? null : explain(reason) + tried(facts);
-            if (reason == null) {
-                logEnd(facts, !logged.isEmpty());
-                return;
-            }
-            if (reason == Reason.REQUIRED_JOIN_FAILED) {
-                throw requiredJoinFailed(facts);
-            }
-            doubtedAt = reason.castsDoubtOnDns() ? now : doubtedAt;
-            if (isStuck(facts, seen) && node.timeSinceStart().compareTo(QUIET_TIME) >= 0 && logged.add(reason)) {
-                log.warn("{}", reasonToWait);
-            }
-        }
+    private void await(JoinMonitor join) {
+        join.beginWait(readySeeds, hasFallback);
+        JoinGate gate = gate();
+        join.await(new Wait(join, gate), gate.timeout());
     }
 
-    /** Waits for progress of the join, and returns true if there is none within {@link #RECHECK}. */
-    private boolean isStuck(JoinAttempt facts, List<?> seen) {
-        Duration end = node.timeSinceStart().plus(RECHECK);
-        while (canWait() && seen.equals(progress(facts))) {
-            if (node.timeSinceStart().compareTo(end) >= 0) {
+    /** Asks the gate after each change, and says why the application waits. */
+    private final class Wait implements BooleanSupplier {
+
+        private final JoinMonitor join;
+        private final JoinGate gate;
+        private final Set<Reason> logged = EnumSet.noneOf(Reason.class);
+        private Duration doubtedAt;
+        private Duration changedAt;
+        private @Nullable Reason last;
+
+        Wait(JoinMonitor join, JoinGate gate) {
+            this.join = join;
+            this.gate = gate;
+            doubtedAt = join.elapsed();
+            changedAt = doubtedAt;
+        }
+
+        /** Returns whether the wait is over. */
+        @Override
+        public boolean getAsBoolean() {
+            if (!canWait()) {
                 return true;
             }
-            LockSupport.parkNanos(POLL_NANOS);
+            JoinFacts facts = join.facts();
+            Duration now = join.elapsed();
+            Reason reason = gate.reasonToWait(facts, now, now.minus(doubtedAt)).orElse(null);
+            reasonToWait = reason == null ? null : explain(reason, gate) + tried(facts);
+            if (reason == null) {
+                logEnd(facts, gate, !logged.isEmpty());
+                return true;
+            }
+            if (reason == Reason.REQUIRED_JOIN_FAILED) {
+                throw requiredJoinFailed(facts, gate);
+            }
+            if (reason == Reason.UNREACHABLE) {
+                node.running().ifPresent(it -> it.checkNow(it.self().address())); // asks the peers for a probe
+            }
+            doubtedAt = reason.castsDoubtOnDns() ? now : doubtedAt;
+            changedAt = reason == last ? changedAt : now;
+            last = reason;
+            boolean isStuck = now.minus(changedAt).toSeconds() >= 1 && now.compareTo(QUIET_TIME) >= 0;
+            if (isStuck && reason != Reason.ASKING && logged.add(reason)) {
+                log.warn("{}", reasonToWait);
+            }
+            return false;
         }
-        return false;
-    }
-
-    private List<?> progress(JoinAttempt facts) {
-        return List.of(facts.progress(), node.timeSinceStart().compareTo(gate.timeout()) < 0);
     }
 
     private boolean canWait() {
-        return node.running().map(GossipDiscovery::isRunning).orElseGet(node::isRunning)
-                && !context.isClosed()
-                && !Thread.currentThread().isInterrupted();
+        return node.running().map(GossipDiscovery::isRunning).orElseGet(node::isRunning) && !context.isClosed();
     }
 
-    private void logEnd(JoinAttempt facts, boolean hasWarned) {
-        Optional<String> harm = gate.isWaived() ? Optional.empty() : facts.harmOfContinuing();
-        if (harm.isPresent()) {
+    private void logEnd(JoinFacts facts, JoinGate gate, boolean hasWarned) {
+        // With ready seeds, the platform may have confirmed that there is nobody to join.
+        boolean isFirst = facts.readyNodes() == ReadyNodes.NONE
+                || facts.is(Fact.IS_SEED) && !facts.is(Fact.REJECTED)
+                || facts.tried().isEmpty();
+        if (!gate.isWaived() && !facts.is(Fact.JOINED) && !facts.is(Fact.HAS_PEER) && !isFirst) {
             log.warn(
-                    "This application continues although {}. It keeps trying. To make such a start fail instead, set gossip.discovery.join.required.{}",
-                    harm.get(),
+                    "This application continues although no seed has let it join, so {}. It keeps trying. To make such a start fail instead, set gossip.discovery.join.required.{}",
+                    facts.is(Fact.SERVES) ? "callers cannot find it" : "it finds no service",
                     tried(facts));
         } else if (hasWarned) {
             log.info("This application no longer waits for other nodes.");
         }
     }
 
-    private String explain(Reason reason) {
+    private String explain(Reason reason, JoinGate gate) {
         Optional<Address> self = node.running().map(it -> it.self().address());
         String clear = "To become ready anyway, clear gossip.discovery.join.ready-seeds.";
         String waive = "To become ready anyway, set gossip.discovery.join.timeout to 0s.";
@@ -191,8 +212,11 @@ public final class StartupJoin implements ApplicationRunner, Ordered, AopInfrast
                 "a seed is silent or rejects it, and the answer of DNS that no node is ready may be stale. It waits up to %d s. %s"
                         .formatted(JoinGate.STALE_DNS.toSeconds(), clear);
             case REJECTED ->
-                "a seed of its cluster rejects it. Give both the same key and compatible releases. A corrected key file needs no restart. "
+                "a seed rejects it. Give both the same cluster name, the same key and compatible releases. A corrected key file needs no restart. "
                         + waive;
+            case ASKING -> "it waits for the first answers of DNS and of its seeds.";
+            case NO_SEED ->
+                "no seed has let it join, and it is no seed itself. Start a seed, or correct gossip.discovery.seeds and gossip.discovery.cluster. To become ready without a seed, set gossip.discovery.join.start-alone to true.";
             case UNREACHABLE ->
                 "the other nodes cannot reach it at %s. Behind NAT, set gossip.discovery.advertise.address and port. Otherwise, open that port for UDP and TCP. %s"
                         .formatted(self.orElse(null), waive);
@@ -203,12 +227,11 @@ public final class StartupJoin implements ApplicationRunner, Ordered, AopInfrast
         return "This application is not ready, because " + cause;
     }
 
-    private static String tried(JoinAttempt facts) {
-        List<String> seeds = facts.explainSeeds();
-        return seeds.isEmpty() ? "" : " Tried: " + String.join(", ", seeds);
+    private static String tried(JoinFacts facts) {
+        return facts.tried().isEmpty() ? "" : " Tried: " + String.join(", ", facts.tried());
     }
 
-    private RuntimeException requiredJoinFailed(JoinAttempt facts) {
+    private RuntimeException requiredJoinFailed(JoinFacts facts, JoinGate gate) {
         return new InvalidGossipPropertyException(
                 "gossip.discovery.join.required",
                 "is true, but this node has not joined the cluster '%s' within %d ms.%s"

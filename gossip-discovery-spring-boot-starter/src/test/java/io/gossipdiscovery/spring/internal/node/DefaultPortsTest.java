@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.node;
 
-import static io.gossipdiscovery.internal.transport.seeds.DefaultSeeds.FIRST_PORT;
-import static io.gossipdiscovery.internal.transport.seeds.DefaultSeeds.LAST_PORT;
+import static io.gossipdiscovery.internal.config.DefaultSeeds.FIRST_PORT;
+import static io.gossipdiscovery.internal.config.DefaultSeeds.LAST_PORT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 

@@ -140,15 +140,12 @@ class InitialViewWaiterTest {
 
     @Test
     void theFirstNodeOnAMachineNeitherWaitsNorWarns(CapturedOutput output) {
-        List<String> refusing = List.of(SILENT_SEED.get(0).toString());
-        node = Lifecycles.of(config.seeds(refusing), Duration.ZERO);
+        node = Lifecycles.of(config.seeds(SILENT_SEED.get(0).toString()), Duration.ZERO);
 
-        var waiter = new InitialViewWaiter(node.discovery(), Duration.ZERO, refusing);
+        new InitialViewWaiter(node.discovery(), Duration.ZERO, true).await("stock");
 
-        assertThat(waiter.isReady("stock")).isTrue();
-        waiter.await("stock");
         assertThat(output).doesNotContain("A lookup of");
-        assertThat(new InitialViewWaiter(node.discovery(), LONG_TIMEOUT, refusing).isReady("stock"))
+        assertThat(new InitialViewWaiter(node.discovery(), LONG_TIMEOUT, true).isReady("stock"))
                 .isFalse();
     }
 
@@ -163,7 +160,7 @@ class InitialViewWaiterTest {
 
             // Without a timeout, the join would have only two seconds.
             Duration joinTimeout = isSame ? LIMIT : Duration.ZERO;
-            new InitialViewWaiter(node.discovery(), joinTimeout, local).await("stock");
+            new InitialViewWaiter(node.discovery(), joinTimeout, true).await("stock");
 
             assertThat(node.catalog().all("stock")).hasSize(isSame ? 1 : 0);
             assertThat(output).as("a lookup has waited in vain").doesNotContain("A lookup of");

@@ -8,6 +8,7 @@ import io.gossipdiscovery.applications.Applications;
 import io.gossipdiscovery.applications.CommandLine;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.join.JoinFacts.Fact;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Address;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -34,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
@@ -60,6 +63,8 @@ class StartupJoinTest {
 
     @AutoClose
     private ServerSocket silent;
+
+    private WebApplicationType type = WebApplicationType.SERVLET;
 
     private final Applications applications = new Applications();
     private final AtomicReference<List<Address>> seeds = new AtomicReference<>(List.of());
@@ -94,14 +99,47 @@ class StartupJoinTest {
 
     @Test
     void theApplicationContinuesWithoutPeersAfterTheTimeout(CapturedOutput output) throws Exception {
-        ConfigurableApplicationContext shop =
-                run("join.timeout=50ms", silentSeed()).get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+        ConfigurableApplicationContext shop = run("join.timeout=50ms", "join.start-alone=true", silentSeed())
+                .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
 
         assertThat(shop.getBean(ApplicationAvailability.class).getReadinessState())
                 .isEqualTo(ReadinessState.ACCEPTING_TRAFFIC);
         assertThat(output)
                 .containsOnlyOnce("callers cannot find it. It keeps trying")
                 .contains("gossip.discovery.join.required");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"seeds=127.0.0.1:1", "seeds=file:missing.txt"})
+    void anApplicationThatIsNoSeedIsNotReadyBeforeItHasJoined(
+            String setting, CapturedOutput output, @TempDir Path folder) throws Exception {
+        Path file = folder.resolve("missing.txt");
+        seeds.set(List.of(Address.parse("127.0.0.1:1")));
+        CompletableFuture<ConfigurableApplicationContext> run =
+                run("join.timeout=50ms", setting.replace("missing.txt", file.toString()));
+
+        await().atMost(LIMIT).until(() -> output.getAll().contains("it is no seed itself"));
+        assertThat(output).contains("join.start-alone");
+        assertThat(run).isNotDone();
+
+        seeds.set(List.of(startStock()));
+        assertThat(seenByRunner.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).hasSize(1);
+    }
+
+    @Test
+    void withAFallbackAnApplicationContinuesWithoutItsSeeds() {
+        seeds.set(List.of(Address.parse("127.0.0.1:1")));
+
+        assertThat(run("load-balancer.fallback=http://{service}")).succeedsWithin(LIMIT);
+    }
+
+    @Test
+    void aJobThatIsRejectedContinuesAfterTheTimeout(CapturedOutput output) {
+        seeds.set(List.of(startStock("gossip.discovery.security.key=" + KEY)));
+        type = WebApplicationType.NONE;
+
+        assertThat(run("security.key=" + OTHER_KEY, "join.timeout=3s")).succeedsWithin(LIMIT);
+        assertThat(output).contains("so it finds no service");
     }
 
     @Test
@@ -169,16 +207,16 @@ class StartupJoinTest {
                 NodeConfig.local().cluster("test").bind("127.0.0.1", 0).seeds("127.0.0.1:1");
         try (Node peer = Node.start(config);
                 Node node = Node.start(config, List.of(slow), Network.SOCKETS)) {
-            JoinGateInputs facts = new JoinGateInputs(node, List.of(), false);
-            assertThat(new JoinGateInputs(peer, List.of(), false).maySeedAnswer())
-                    .isFalse();
-            assertThat(facts.maySeedAnswer()).isTrue();
+            BooleanSupplier maySeedAnswer = () -> node.join().facts().is(Fact.SEED_MAY_ANSWER);
+            await().atMost(LIMIT).until(() -> !peer.join().facts().is(Fact.SEED_MAY_ANSWER));
+            await().atMost(LIMIT).until(() -> node.join().explain().toString().contains("connection refused"));
+            assertThat(maySeedAnswer.getAsBoolean()).isTrue();
 
             try (Node other = Node.start(config.seeds(node.self().address().toString()))) {
-                await().atMost(LIMIT).until(facts::hasJoined);
+                await().atMost(LIMIT).until(node.join()::hasJoined);
 
                 assertThat(node.members()).map(Member::id).contains(other.self());
-                assertThat(facts.maySeedAnswer()).isFalse();
+                assertThat(maySeedAnswer.getAsBoolean()).isFalse();
             }
         } finally {
             slowName.complete(List.of());
@@ -222,7 +260,7 @@ class StartupJoinTest {
         Path file = Files.writeString(folder.resolve("key"), OTHER_KEY);
         CompletableFuture<ConfigurableApplicationContext> run = run("security.key-file=" + file);
 
-        await().atMost(LIMIT).until(() -> output.getAll().contains("a seed of its cluster rejects it"));
+        await().atMost(LIMIT).until(() -> output.getAll().contains("a seed rejects it"));
         assertThat(output).contains("it encrypts with another key", "join.timeout to 0s");
         assertThat(run).isNotDone();
         Files.writeString(file, KEY);
@@ -230,12 +268,23 @@ class StartupJoinTest {
         assertThat(seenByRunner.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).hasSize(1);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"join.timeout=0s", "cluster=other"})
-    void aRejectionThatIsWaivedOrComesFromAnotherClusterHoldsNobodyBack(String setting) {
+    @Test
+    void aRejectionThatIsWaivedHoldsNobodyBack() {
         seeds.set(List.of(startStock("gossip.discovery.security.key=" + KEY)));
 
-        assertThat(run("security.key=" + OTHER_KEY, setting)).succeedsWithin(LIMIT);
+        assertThat(run("security.key=" + OTHER_KEY, "join.timeout=0s")).succeedsWithin(LIMIT);
+    }
+
+    @Test
+    void aReleaseWithAnotherClusterNameIsNotReady(CapturedOutput output) {
+        seeds.set(List.of(startStock("gossip.discovery.security.key=" + KEY)));
+
+        CompletableFuture<ConfigurableApplicationContext> run =
+                run("security.key=" + KEY, "cluster=shopp", "join.timeout=50ms");
+
+        await().atMost(LIMIT).until(() -> output.getAll().contains("not ready, because a seed rejects it"));
+        assertThat(output).contains("it has another cluster name");
+        assertThat(run).isNotDone();
     }
 
     private Address startStock(String... properties) {
@@ -266,6 +315,7 @@ class StartupJoinTest {
     private CompletableFuture<ConfigurableApplicationContext> run(String... settings) {
         SpringApplication application = new SpringApplication(Applications.WebApplication.class);
         application.setRegisterShutdownHook(false);
+        application.setWebApplicationType(type);
         application.addInitializers(context -> {
             SeedSource source = seeds::get;
             context.getBeanFactory().registerSingleton("lateSeeds", source);

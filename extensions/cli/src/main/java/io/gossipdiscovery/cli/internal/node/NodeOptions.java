@@ -2,9 +2,9 @@ package io.gossipdiscovery.cli.internal.node;
 
 import io.gossipdiscovery.cli.internal.DefaultPort;
 import io.gossipdiscovery.config.StartFailedException;
+import io.gossipdiscovery.internal.config.DefaultSeeds;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Node;
-import io.gossipdiscovery.internal.transport.seeds.DefaultSeeds;
 import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;

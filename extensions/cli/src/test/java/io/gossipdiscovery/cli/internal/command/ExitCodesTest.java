@@ -31,7 +31,7 @@ class ExitCodesTest {
         ProblemKind kind = ProblemKind.BRIDGE_OPEN;
         Node bridge = cluster.start("edge", "");
 
-        bridge.announce(kind, Optional.of("Some detail."));
+        bridge.announcer().announce(kind, Optional.of("Some detail."));
 
         awaitProblems(1);
         Result members = cluster.run("members");
@@ -40,7 +40,7 @@ class ExitCodesTest {
         assertThat(cluster.run("members", "--json").out()).contains("\"problems\":[\"bridge ");
         assertThat(cluster.run("services").code()).isZero();
 
-        bridge.announce(kind, Optional.empty());
+        bridge.announcer().announce(kind, Optional.empty());
 
         awaitProblems(0);
         assertThat(cluster.run("members").code()).isZero();

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.internal.node;
+package io.gossipdiscovery.internal.join;
 
 import io.gossipdiscovery.diagnostics.JoinStatus;
 import io.gossipdiscovery.diagnostics.JoinStatus.State;
@@ -53,6 +53,15 @@ public final class JoinTracker {
         return progress == State.JOINED;
     }
 
+    boolean hasJoined() {
+        return progress == State.JOINED;
+    }
+
+    /** Returns whether the node knows another live member. */
+    boolean hasPeer() {
+        return members.get().stream().skip(1).anyMatch(it -> it.status().isLive());
+    }
+
     public JoinStatus status() {
         State state = progress; // read first, so that the members are at least as recent
         List<Member> known = members.get();
@@ -61,9 +70,7 @@ public final class JoinTracker {
         }
         Address self = known.get(0).id().address();
         List<SeedLookup> lookups = seeds.get();
-        boolean isAlone = state != State.JOINING
-                && hasNoOtherSeed(lookups, self)
-                && known.stream().skip(1).noneMatch(it -> it.status().isLive());
+        boolean isAlone = state != State.JOINING && hasNoOtherSeed(lookups, self) && !hasPeer();
         boolean lacksSeed = !self.isLoopback() && lookups.stream().anyMatch(it -> isMissing(it, known));
         return new JoinStatus(isAlone ? State.ALONE : state, lacksSeed);
     }
@@ -81,7 +88,7 @@ public final class JoinTracker {
 
     private static boolean isMissing(SeedLookup seed, List<Member> members) {
         return seed.addresses().isEmpty()
-                || !seed.missing(it -> isLive(it, members)).isEmpty();
+                || !seed.missingGroups(it -> isLive(it, members)).isEmpty();
     }
 
     private static boolean isLive(Address address, List<Member> members) {

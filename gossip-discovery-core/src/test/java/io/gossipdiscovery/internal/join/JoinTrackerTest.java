@@ -1,4 +1,4 @@
-package io.gossipdiscovery.internal.node;
+package io.gossipdiscovery.internal.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -60,7 +60,7 @@ class JoinTrackerTest {
 
     @Test
     void aNodeKeepsSearchingWhileItsSeedDoesNotResolve() {
-        seeds = List.of(new SeedLookup("seeds:7946", List.of(), "unknown host"));
+        seeds = List.of(new SeedLookup("seeds:7946", List.of(), "unknown host", false));
 
         tracker.update(false, false);
 
@@ -109,7 +109,7 @@ class JoinTrackerTest {
     }
 
     private static SeedLookup seed(String address) {
-        return new SeedLookup(address, List.of(Address.parse(address)), "");
+        return new SeedLookup(address, List.of(Address.parse(address)), "", false);
     }
 
     private static Member member(String address, MemberStatus status) {

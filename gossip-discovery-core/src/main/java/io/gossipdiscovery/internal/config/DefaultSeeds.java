@@ -1,7 +1,11 @@
-package io.gossipdiscovery.internal.transport.seeds;
+package io.gossipdiscovery.internal.config;
 
 import io.gossipdiscovery.model.Address;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -18,8 +22,25 @@ public final class DefaultSeeds {
 
     private DefaultSeeds() {}
 
-    static IntStream ports() {
+    public static IntStream ports() {
         return IntStream.rangeClosed(FIRST_PORT, LAST_PORT);
+    }
+
+    /**
+     * Divides addresses into seeds, and keeps their order. All default ports of one host are one seed, because a host
+     * without a port stands for them. Any other address is a seed of its own.
+     */
+    public static List<List<Address>> group(List<Address> addresses) {
+        Set<Address> all = Set.copyOf(addresses);
+        Function<Address, Address> seed = it -> it.port() >= FIRST_PORT
+                        && it.port() <= LAST_PORT
+                        && ports().mapToObj(it::withPort).allMatch(all::contains)
+                ? it.withPort(FIRST_PORT)
+                : it;
+        return List.copyOf(addresses.stream()
+                .distinct()
+                .collect(Collectors.groupingBy(seed, LinkedHashMap::new, Collectors.toList()))
+                .values());
     }
 
     /**

@@ -1,0 +1,104 @@
+package io.gossipdiscovery.internal.client;
+
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.internal.catalog.AnswerTracker;
+import io.gossipdiscovery.internal.catalog.ServiceAnswers;
+import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.transport.TcpProbe.Result;
+import io.gossipdiscovery.model.NodeId;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An instance that a client knows. While no seed confirms it, the client weighs the seed's doubt against its own calls and
+ * checks, because the fault may lie in the seed or in the seed's network. Not thread-safe.
+ */
+final class ClientInstance {
+
+    /** How long an instance that no seed lists stays a last resort. */
+    private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(90);
+
+    /** The time between two checks of the port. */
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** The latest entry that a seed has sent. */
+    CatalogEntry entry;
+
+    /** That seed. */
+    NodeId source;
+
+    /** Whether a trusted seed has listed the instance, so that it belongs to the running cluster. */
+    boolean isOfCluster;
+
+    /** Whether the seed that the client follows lacks the instance. */
+    boolean isMissing;
+
+    private @Nullable Result port;
+    private long checkedNanos;
+    private @Nullable Long downNanos;
+
+    ClientInstance(CatalogEntry entry, NodeId source) {
+        this.entry = entry;
+        this.source = source;
+    }
+
+    boolean isDoubted() {
+        return isMissing || entry.state().mayHaveStopped();
+    }
+
+    boolean needsCheck(long nowNanos) {
+        return isDoubted()
+                && entry.isUp()
+                && entry.instance().canBeProbed()
+                && (port == null || nowNanos - checkedNanos >= CHECK_NANOS);
+    }
+
+    /** Returns the time since the last check, which is the longest possible if there was none. */
+    long checkAgeNanos(long nowNanos) {
+        return port == null ? Long.MAX_VALUE : nowNanos - checkedNanos;
+    }
+
+    void checked(Result result, long nowNanos) {
+        port = result;
+        checkedNanos = nowNanos;
+    }
+
+    /**
+     * Returns the entry for the client's catalog, or empty if the instance has ended.
+     *
+     * @param isTrusted whether the seed's doubt counts, because it is in contact with the running cluster
+     */
+    Optional<CatalogEntry> decide(boolean isTrusted, AnswerTracker calls, long nowNanos) {
+        if (!isDoubted()) {
+            port = null;
+            downNanos = null;
+            return Optional.of(entry);
+        }
+        if (port == Result.REFUSED) {
+            return isMissing ? Optional.empty() : Optional.of(as(InstanceState.REFUSING_CONNECTIONS));
+        }
+        Target target = Target.of(entry.instance());
+        Optional<ServiceAnswers> answers = calls.find(entry.instance().service());
+        boolean isServing = answers.filter(it -> it.isServing(target, nowNanos)).isPresent();
+        boolean isFailing = port == Result.NO_REPLY
+                || answers.filter(it -> it.isFailing(target, nowNanos)).isPresent();
+        if (isServing || (!isTrusted && !isFailing)) {
+            downNanos = null;
+            // Any other status stays, because a fault of discovery lifts no restriction.
+            return Optional.of(entry.isUp() ? as(InstanceState.UP) : entry);
+        }
+        downNanos = downNanos == null ? nowNanos : downNanos;
+        if (isMissing && nowNanos - downNanos >= EXPIRY_NANOS) {
+            return Optional.empty();
+        }
+        // A port that refuses the seed may still be open for this client.
+        boolean isLastResort = isMissing || entry.state() == InstanceState.REFUSING_CONNECTIONS;
+        return Optional.of(entry.isUp() && isLastResort ? as(InstanceState.UNREACHABLE) : entry);
+    }
+
+    private CatalogEntry as(InstanceState state) {
+        return new CatalogEntry(entry.node(), entry.instance(), state, entry.isRegistered(), false, false);
+    }
+}

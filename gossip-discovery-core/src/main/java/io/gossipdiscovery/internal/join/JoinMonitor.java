@@ -1,0 +1,511 @@
+package io.gossipdiscovery.internal.join;
+
+import io.gossipdiscovery.diagnostics.JoinStatus;
+import io.gossipdiscovery.internal.config.DefaultSeeds;
+import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.join.JoinFacts.Fact;
+import io.gossipdiscovery.internal.join.JoinFacts.ReadyNodes;
+import io.gossipdiscovery.internal.join.SeedAnswer.Kind;
+import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
+import io.gossipdiscovery.internal.transport.seeds.Seeds;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Member;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows whether a member or a client has joined its cluster, and what its seeds say. It looks the seeds up and asks them
+ * in the background, and signals each change to those who wait. Thread-safe.
+ */
+public final class JoinMonitor {
+
+    /** The time between two lookups or walks while a start waits, and between two lookups of a node without peers. */
+    private static final long WAITING_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The time between two walks of a node without peers. */
+    private static final long ALONE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** The time between two lookups of a node with peers, and between its walks while no seed is a member. */
+    private static final long JOINED_NANOS = SeedAnswers.CURRENT_NANOS;
+
+    /** The number of seeds in one walk. Those that have not been asked for the longest time come first. */
+    private static final int MAX_SEEDS_PER_WALK = 16;
+
+    /** The member whose join is monitored, and its I/O. The defaults describe a client, which asks the seeds itself. */
+    public interface Host {
+
+        /** Returns the members that the application sees, this node first. */
+        default List<Member> members() {
+            return List.of();
+        }
+
+        default boolean isLive(Address member) {
+            return false;
+        }
+
+        /** Returns whether the probes of other members do not arrive. */
+        default boolean isUnreached() {
+            return false;
+        }
+
+        /** Receives all addresses of the seeds after each lookup. */
+        default void seedsFound(List<Address> seeds) {}
+
+        /** Returns the addresses of a seed that is not among the configured ones, or none if the lookup fails. May block. */
+        default List<Address> lookUp(String seed) {
+            return List.of();
+        }
+
+        /** Returns whether an address is that of this node's port. May block. */
+        default boolean isOwn(Address address) {
+            return false;
+        }
+
+        /** Finds out what runs at an address. May block. */
+        default SeedAnswer ask(Address seed) {
+            return SeedAnswer.of(Kind.NO_REPLY, "no reply");
+        }
+    }
+
+    private static final Host CLIENT = new Host() {};
+
+    private final NodeConfig config;
+    private final Seeds seeds;
+    private final Host host;
+    private final Executor executor;
+    private final LongSupplier clock;
+    private final long startNanos;
+    private final JoinTracker tracker;
+    private final SeedAnswers answers = new SeedAnswers();
+    private final Task lookups;
+    private final Task walks;
+    private final Task readyLookups;
+    private final AtomicReference<@Nullable CompletableFuture<Void>> signal = new AtomicReference<>();
+
+    private volatile List<String> readySeeds = List.of();
+
+    private volatile @Nullable List<Address> ready;
+    private volatile boolean hasFallback;
+
+    /** The decisions of a start use no answer from before this time. */
+    private volatile long freshNanos;
+
+    /** When all names last had addresses. */
+    private volatile long resolvedNanos;
+
+    private volatile boolean hasMetItself;
+    private volatile List<Address> reachedBy = List.of();
+    private boolean expectsMembers = true; // used by the thread that calls update
+
+    /**
+     * Creates the monitor of a member.
+     *
+     * @param executor runs the lookups and the walks, which block
+     */
+    public JoinMonitor(NodeConfig config, Seeds seeds, Host host, Executor executor, LongSupplier clock) {
+        this.config = config;
+        this.seeds = seeds;
+        this.host = host;
+        this.executor = executor;
+        this.clock = clock;
+        startNanos = clock.getAsLong();
+        freshNanos = startNanos;
+        resolvedNanos = startNanos - SeedAnswers.CURRENT_NANOS;
+        tracker = new JoinTracker(host::members, seeds::answers, !config.seeds().isEmpty());
+        lookups = new Task(this::lookUp, startNanos);
+        walks = new Task(this::walk, startNanos - ALONE_NANOS + WAITING_NANOS); // a healthy start needs none
+        readyLookups = new Task(this::lookUpReadySeeds, startNanos - WAITING_NANOS);
+    }
+
+    /** Creates the monitor of a client, which reports the {@linkplain #answered answers} of its own requests. */
+    public static JoinMonitor ofClient(NodeConfig config, Seeds seeds, LongSupplier clock) {
+        return new JoinMonitor(config, seeds, CLIENT, task -> {}, clock);
+    }
+
+    /** Returns the time since the start of the member or the client. */
+    public Duration elapsed() {
+        return Duration.ofNanos(clock.getAsLong() - startNanos);
+    }
+
+    public JoinStatus status() {
+        return tracker.status();
+    }
+
+    public boolean hasJoined() {
+        return tracker.hasJoined();
+    }
+
+    /** Returns whether the node knows another live member. */
+    public boolean hasPeer() {
+        return tracker.hasPeer();
+    }
+
+    /** Returns whether another live member has an instance that is up. */
+    public boolean hasReadyPeer() {
+        return host.members().stream()
+                .skip(1)
+                .filter(it -> it.status().isLive())
+                .anyMatch(member -> member.instances().stream().anyMatch(it -> it.status() == InstanceStatus.UP));
+    }
+
+    /** Returns whether a new node would find a live member through the seeds. */
+    public boolean hasLiveSeed() {
+        return currentAddresses().anyMatch(this::leadsToMember);
+    }
+
+    /** Returns whether the seeds are the default ports of this machine, which are mostly unused. */
+    public boolean hasDefaultSeeds() {
+        List<String> sources = seeds.answers().stream().map(SeedLookup::source).toList();
+        return !sources.isEmpty()
+                && sources.equals(DefaultSeeds.of(
+                        self().orElseGet(() -> Address.of(config.bind().address(), 1))));
+    }
+
+    /** Returns whether a node that rejects this one may belong to another project or another user of this machine. */
+    public boolean mayMeetOthers() {
+        return hasDefaultSeeds() || config.security().usesUserKey();
+    }
+
+    /** Returns the seeds that lead to no live member, each with the reason. */
+    public List<String> explain() {
+        return answers.explain(seeds.answers(), this::leadsToMember, clock.getAsLong());
+    }
+
+    /** Describes the first seed that rejects this node or belongs to another cluster. */
+    public Optional<String> rejection() {
+        return seeds.addresses().stream()
+                .flatMap(seed -> answers
+                        .rejection(seed, clock.getAsLong())
+                        .map(it -> "The seed %s rejects it: %s.".formatted(seed, it.reason()))
+                        .stream())
+                .findFirst();
+    }
+
+    /** Returns what is known now. Does no I/O. */
+    public JoinFacts facts() {
+        Set<Fact> facts = EnumSet.noneOf(Fact.class);
+        BiConsumer<Fact, Boolean> set = (fact, isTrue) -> {
+            if (isTrue) {
+                facts.add(fact);
+            }
+        };
+        boolean hasJoined = hasJoined(); // read first, so that the members are at least as recent
+        List<SeedLookup> found = seeds.answers();
+        List<Instance> own = host.members().stream()
+                .limit(1)
+                .flatMap(it -> it.instances().stream())
+                .toList();
+        boolean areConfigured = !found.isEmpty() && !hasDefaultSeeds();
+        boolean isOfOthers = mayMeetOthers();
+        set.accept(Fact.JOINED, hasJoined);
+        set.accept(Fact.HAS_PEER, hasPeer());
+        set.accept(Fact.HAS_READY_PEER, hasReadyPeer());
+        set.accept(Fact.SERVES, own.stream().anyMatch(it -> it.port() != 0));
+        set.accept(
+                Fact.IS_SEED,
+                !areConfigured
+                        || hasMetItself
+                        || self().filter(seeds.addresses()::contains).isPresent());
+        set.accept(Fact.EMPTY_NAME, hasEmptyName() && clock.getAsLong() - resolvedNanos >= SeedAnswers.CURRENT_NANOS);
+        set.accept(
+                Fact.NO_ADDRESS,
+                !config.seeds().isEmpty() && currentAddresses().findAny().isEmpty());
+        set.accept(
+                Fact.SEED_MAY_ANSWER,
+                !hasJoined
+                        && (host == CLIENT
+                                ? areConfigured
+                                : hasPeer() || found.stream().anyMatch(SeedLookup::isPending)));
+        for (List<Address> ports : missingSeeds()) {
+            set.accept(Fact.SEED_MAY_ANSWER, host != CLIENT && answers.mayRunNode(ports, isOfOthers, freshNanos));
+            set.accept(Fact.SEED_UNASKED, host != CLIENT && !isOfOthers && isUnasked(ports));
+            for (Address port : ports) {
+                set.accept(Fact.SEED_ANSWERS, has(port, Kind.NODE));
+                answers.rejection(port, clock.getAsLong())
+                        .filter(any -> !isOfOthers)
+                        .ifPresent(it -> {
+                            boolean isRejected = it.kind() == Kind.REJECTED || ports.size() == 1;
+                            facts.add(isRejected ? Fact.REJECTED : Fact.MEETS_OTHER_CLUSTER);
+                            set.accept(Fact.REJECTED_BY_CLUSTER, isRejected && it.hasReadyPeer());
+                        });
+            }
+        }
+        boolean hasFoundPeer = facts.contains(hasJoined ? Fact.HAS_PEER : Fact.SEED_ANSWERS);
+        set.accept(Fact.UNREACHABLE, !own.isEmpty() && !isReached() && (hasFoundPeer || host.isUnreached()));
+        return new JoinFacts(facts, readyNodes(hasJoined), explain());
+    }
+
+    private ReadyNodes readyNodes(boolean hasJoined) {
+        List<Address> listed = ready;
+        if (listed == null) {
+            return readySeeds.isEmpty() ? ReadyNodes.NOT_CONFIGURED : ReadyNodes.PENDING;
+        }
+        if (hasJoined && listed.stream().anyMatch(host::isLive)) {
+            return ReadyNodes.JOINED;
+        }
+        return runsNoNode(listed) ? ReadyNodes.NONE : ReadyNodes.NOT_JOINED;
+    }
+
+    /**
+     * The platform also lists ready applications in which gossip is switched off, so that their port is closed. A
+     * firewall that rejects connections looks the same, which only a fallback makes harmless.
+     */
+    private boolean runsNoNode(List<Address> listed) {
+        return listed.stream().allMatch(it -> hasFallback && has(it, Kind.REFUSED));
+    }
+
+    private boolean isReached() {
+        List<Address> listed = readyAddresses();
+        return self().filter(Address::isLoopback).isPresent()
+                || reachedBy.stream().anyMatch(listed::contains)
+                || (!reachedBy.isEmpty() && runsNoNode(listed));
+    }
+
+    private List<Address> readyAddresses() {
+        return Objects.requireNonNullElse(ready, List.of());
+    }
+
+    private Optional<Address> self() {
+        return host.members().stream().findFirst().map(it -> it.id().address());
+    }
+
+    private Stream<Address> currentAddresses() {
+        return seeds.answers().stream().flatMap(it -> it.current().stream());
+    }
+
+    private boolean hasEmptyName() {
+        return seeds.answers().stream().anyMatch(it -> it.current().isEmpty() && !it.isUnreadable());
+    }
+
+    /** Returns the ports of each seed at which no peer runs. */
+    private List<List<Address>> missingSeeds() {
+        Address self = self().orElse(null);
+        return seeds.answers().stream()
+                .flatMap(it -> DefaultSeeds.group(it.current()).stream())
+                .filter(ports -> ports.stream().noneMatch(it -> !it.equals(self) && host.isLive(it)))
+                .toList();
+    }
+
+    private boolean leadsToMember(Address seed) {
+        return host.isLive(seed)
+                || answers.since(seed, clock.getAsLong() - SeedAnswers.CURRENT_NANOS)
+                        .map(SeedAnswer::node)
+                        .filter(host::isLive)
+                        .isPresent();
+    }
+
+    private boolean has(Address seed, Kind kind) {
+        return answers.since(seed, freshNanos).filter(it -> it.kind() == kind).isPresent();
+    }
+
+    private boolean isUnasked(List<Address> ports) {
+        return ports.stream().anyMatch(it -> answers.since(it, freshNanos).isEmpty());
+    }
+
+    /**
+     * Records the progress of the protocol, as {@link JoinTracker#update} does, and returns whether the node has joined.
+     *
+     * @param reachedBy the last few nodes whose probes have arrived at the advertised address
+     */
+    public boolean update(boolean expectsMembers, boolean hasViewOfPeer, List<Address> reachedBy) {
+        boolean isChange = hasViewOfPeer != hasJoined()
+                || expectsMembers != this.expectsMembers
+                || !reachedBy.equals(this.reachedBy);
+        this.expectsMembers = expectsMembers;
+        this.reachedBy = reachedBy;
+        tracker.update(expectsMembers, hasViewOfPeer);
+        if (isChange) {
+            changed();
+        }
+        return hasViewOfPeer;
+    }
+
+    /** Records the answer of an address. */
+    public void answered(Address seed, SeedAnswer answer) {
+        if (answer.kind() == Kind.SELF || answer.kind() == Kind.FORWARDED_TO_SELF) {
+            hasMetItself = true;
+        }
+        answers.record(seed, answer, clock.getAsLong());
+        changed();
+    }
+
+    /** Looks up all seeds in the background. Each start of the protocol needs this. */
+    public void lookUp() {
+        seeds.resolve(executor, found -> {
+            host.seedsFound(found);
+            resolved();
+        });
+    }
+
+    /** Records that the seeds have been looked up. */
+    public void resolved() {
+        if (seeds.answers().stream().noneMatch(it -> it.current().isEmpty())) {
+            resolvedNanos = clock.getAsLong();
+        }
+        answers.retain(Set.copyOf(Stream.concat(seeds.addresses().stream(), readyAddresses().stream())
+                .toList()));
+        changed();
+    }
+
+    /**
+     * Tells the monitor that an application is about to decide whether it is ready.
+     *
+     * @param readySeeds the seeds that name only the nodes which the platform lists as ready
+     * @param hasFallback whether callers can find an application in which gossip is switched off
+     */
+    public void beginWait(List<String> readySeeds, boolean hasFallback) {
+        if (host != CLIENT) {
+            this.hasFallback = hasFallback;
+            this.readySeeds = readySeeds;
+            freshNanos = clock.getAsLong();
+        }
+    }
+
+    /** Starts the lookups and the walk that are due. Call it about once a second. Does not block. */
+    public void refresh() {
+        if (!seeds.isLiteral()) {
+            lookups.runEvery(hasPeer() ? JOINED_NANOS : WAITING_NANOS);
+        }
+        if (!hasPeer()) {
+            walks.runEvery(ALONE_NANOS);
+        } else if (!hasLiveSeed() && !hasDefaultSeeds()) {
+            walks.runEvery(JOINED_NANOS);
+        }
+    }
+
+    /** Like {@link #refresh}, but for a start that waits. Call it also after each change. */
+    public void refreshForWait() {
+        if (!seeds.isLiteral()) {
+            lookups.runEvery(WAITING_NANOS);
+        }
+        if (!readySeeds.isEmpty()) {
+            readyLookups.runEvery(WAITING_NANOS);
+        }
+        walks.runEvery(toAsk().anyMatch(this::isUnasked) ? 0 : WAITING_NANOS);
+    }
+
+    private Stream<List<Address>> toAsk() {
+        return Stream.concat(
+                missingSeeds().stream(),
+                readyAddresses().stream()
+                        .filter(it -> hasFallback && !host.isLive(it))
+                        .map(List::of));
+    }
+
+    private void walk() {
+        long now = clock.getAsLong();
+        List<Address> addresses = toAsk().sorted(
+                        Comparator.comparingLong(ports -> -answers.ageNanos(ports.get(0), now)))
+                .limit(MAX_SEEDS_PER_WALK)
+                .flatMap(List::stream)
+                .toList();
+        SeedWalk.run(
+                List.of(),
+                addresses,
+                it -> host.isOwn(it) ? SeedAnswer.of(Kind.SELF, "it is this node") : host.ask(it),
+                (seed, answer) -> {
+                    answered(seed, answer);
+                    return Thread.currentThread().isInterrupted();
+                });
+    }
+
+    private void lookUpReadySeeds() {
+        // One at a time and without a time limit, because a slow answer must not hide a ready node.
+        ready = readySeeds.stream()
+                .flatMap(it -> host.lookUp(it).stream())
+                .filter(it -> !host.isOwn(it))
+                .toList();
+    }
+
+    /** Returns a future that the next change completes, possibly on the event loop. Get it before reading the facts. */
+    public CompletableFuture<Void> nextChange() {
+        return Objects.requireNonNull(signal.updateAndGet(it -> it == null ? new CompletableFuture<>() : it));
+    }
+
+    /** Wakes up those who wait. */
+    public void changed() {
+        CompletableFuture<Void> waiting = signal.get() == null ? null : signal.getAndSet(null);
+        if (waiting != null) {
+            waiting.complete(null);
+        }
+    }
+
+    /** Returns how long a wait may sleep without a change: until the next whole second since the start, or the limit. */
+    public Duration pause(Duration limit) {
+        Duration elapsed = elapsed();
+        Duration next = Duration.ofSeconds(elapsed.toSeconds() + 1);
+        return (limit.compareTo(elapsed) > 0 && limit.compareTo(next) < 0 ? limit : next).minus(elapsed);
+    }
+
+    /**
+     * Blocks until a condition is true or the thread is interrupted.
+     *
+     * @param limit a time since the start at which the condition may become true without a change
+     */
+    public void await(BooleanSupplier isOver, Duration limit) {
+        for (CompletableFuture<Void> change = nextChange(); !isOver.getAsBoolean(); change = nextChange()) {
+            refreshForWait();
+            try {
+                change.get(pause(limit).toNanos(), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return;
+            } catch (ExecutionException | TimeoutException e) {
+                // the condition also depends on the time
+            }
+        }
+    }
+
+    /** Work that blocks, of which only one run is under way at a time. */
+    private final class Task {
+
+        private final Runnable work;
+        private final AtomicBoolean isRunning = new AtomicBoolean();
+        private volatile long lastNanos;
+
+        Task(Runnable work, long lastNanos) {
+            this.work = work;
+            this.lastNanos = lastNanos;
+        }
+
+        void runEvery(long nanos) {
+            // The calls come about once a second, and one that is slightly early must not cost another second.
+            if (clock.getAsLong() - lastNanos >= nanos - WAITING_NANOS / 4) {
+                lastNanos = clock.getAsLong();
+                if (!isRunning.get()) {
+                    executor.execute(this::run);
+                }
+            }
+        }
+
+        private void run() {
+            if (isRunning.compareAndSet(false, true)) {
+                try {
+                    work.run();
+                } finally {
+                    isRunning.set(false);
+                }
+                changed();
+            }
+        }
+    }
+}
