@@ -86,7 +86,7 @@ class ClientCatalogTest {
         assertThat(called()).containsExactlyInAnyOrder(2, 3, 9);
 
         assertThat(answer(new Seed(RESTARTED.id, true, true), 2, 9)).isTrue();
-        assertThat(listed()).containsExactlyInAnyOrder(2, 9);
+        assertThat(called()).containsExactlyInAnyOrder(2, 9);
     }
 
     @Test
@@ -96,6 +96,7 @@ class ClientCatalogTest {
         ports.putAll(Map.of(5, Result.REFUSED, 7, Result.NO_REPLY));
 
         answer(RESTARTED, 9);
+        answer(RESTARTED, 9); // the checks of one answer end at a silent port
         assertThat(called()).containsExactlyInAnyOrder(2, 3, 9);
         nowNanos += TimeUnit.HOURS.toNanos(1);
         answer(RESTARTED, 9);

@@ -10,11 +10,14 @@ import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
 import io.gossipdiscovery.internal.transport.encryption.ReadOnlyClientCipher;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -67,7 +70,8 @@ class CatalogServerTest {
 
     private CatalogUpdate ask(CatalogSnapshot catalog, long nowNanos) {
         ReadOnlyRequest.Changes request = new ReadOnlyRequest.Changes(hashes);
-        byte[] answer = server.answer(request, catalog, SELF, true, nowNanos);
+        byte[] answer = server.answer(
+                request, catalog, List.of(new Member(SELF, MemberStatus.ALIVE, 0, Optional.empty())), true, nowNanos);
         answerBytes = answer.length;
         CatalogUpdate update = request.decodeResponse(answer).orElseThrow();
         update.changed().forEach(it -> hashes.set(it.index(), it.hash()));

@@ -22,13 +22,13 @@ public interface RegisteredServer extends RegistrationCustomizer {
      */
     int PHASE = SmartLifecycle.DEFAULT_PHASE - 2;
 
-/**
- * Returns the name of the property that can bind the running server to one IP address. The start fails if that is a
- * loopback address, while the instance has an address at which other machines would call it.
- *
- * @since 0.2.0
- */
-default Optional<String> addressProperty() {
-return Optional.empty();
-}
+    /**
+     * Returns the name of the property that can bind the running server to one IP address. The start fails if that is a
+     * loopback address, while the instance has an address at which other machines would call it.
+     *
+     * @since 0.2.0
+     */
+    default Optional<String> addressProperty() {
+        return Optional.empty();
+    }
 }

@@ -12,6 +12,7 @@ import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -127,6 +128,39 @@ class ClientGuideIT extends GuideWalkthrough {
         client.assertNoCallFailed();
     }
 
+    /** Each instance serves at most 20 calls a second, so one alone cannot take the calls of both callers. */
+    @Test
+    void aSeedThatIsCutOffTakesNoInstanceAwayAsWithAFixedList() {
+        String busy = "{work-millis: 50, server.tomcat.threads: {max: 1, min-spare: 1}}";
+        Stream.of(8, 10, 11)
+                .map(it -> member("orders", "10.0.0." + it, busy))
+                .toList()
+                .forEach(it -> it.awaitOutput(RUNNER));
+        String[] all = {"http://10.0.0.8", "http://10.0.0.10", "http://10.0.0.11"};
+        Server control = on("10.0.0.21")
+                .startApplication(
+                        "laptop",
+                        Set.of(STARTER),
+                        CALLER,
+                        "gossip.discovery.enabled: false",
+                        Stream.of(all)
+                                .map(it -> "{uri: '" + it + ":8080'}")
+                                .collect(Collectors.joining(
+                                        ", ", "spring.cloud.discovery.client.simple.instances.orders: [", "]")));
+        List<Server> callers = List.of(client(on("10.0.0.20")), control);
+        callers.forEach(it -> it.awaitAnswersFrom(all));
+
+        assertThat(measure("a cut of the seed", callers, () -> {
+                    on("10.0.0.8").cutOff("{ 10.0.0.10, 10.0.0.11 }");
+                    on("10.0.0.20").awaitOutput("curl -fsS localhost:8080/actuator/health/gossip", "is cut off");
+                    callers.get(0).awaitCalls(600);
+                    callers.get(0).awaitAnswersFrom(all);
+                    on("10.0.0.8").heal();
+                    on("10.0.0.20").awaitOutput("curl -fsS localhost:8080/actuator/health/gossip", "\"problems\":[]");
+                }))
+                .containsOnly(0L);
+    }
+
     @Test
     void anExtensionThatNeedsANodeStopsTheStart() {
         on("10.0.0.20")
@@ -134,7 +168,7 @@ class ClientGuideIT extends GuideWalkthrough {
                 .awaitOutput("Remove the dependency gossip-discovery-calls, or set gossip.discovery.mode to member");
     }
 
-    /** Returns how many calls of the client and of the member fail because of a fault, and prints that. */
+    /** Returns how many calls of the client and of the other caller fail because of a fault, and prints that. */
     private static List<Long> measure(String name, List<Server> callers, Runnable fault) {
         List<Long> before = callers.stream().map(ClientGuideIT::failures).toList();
         fault.run();
@@ -142,7 +176,7 @@ class ClientGuideIT extends GuideWalkthrough {
         List<Long> failed = Stream.of(0, 1)
                 .map(i -> failures(callers.get(i)) - before.get(i))
                 .toList();
-        System.out.printf("Failed calls after %s: client %d, member %d%n", name, failed.get(0), failed.get(1));
+        System.out.printf("Failed calls after %s: client %d, other caller %d%n", name, failed.get(0), failed.get(1));
         return failed;
     }
 

@@ -31,7 +31,7 @@ class SeedsGuideIT extends GuideWalkthrough {
             """;
 
     private static final String WRONG_KEY = "gossip.discovery.security.key-file: wrong.key";
-    private static final String REJECTED = "not ready, because a seed of its cluster rejects it";
+    private static final String REJECTED = "not ready, because a seed rejects it";
     private static final String LOST = "New instances cannot join the cluster 'shop'";
     private static final String BALANCER = "10.0.0.2";
 
@@ -163,21 +163,61 @@ class SeedsGuideIT extends GuideWalkthrough {
         assertThat(wrong.output()).doesNotContain(RUNNER);
     }
 
+    /** The control has the setting that lets an application continue without a seed. */
     @Test
-    void neitherSilenceNorAnotherClusterNorAStrangerHoldsAnApplicationBack() {
+    void aReleaseWithAnotherClusterNameOrWithoutItsSeedsStallsAndLosesNoCall() {
+        Server shop = start("shop", "10.0.0.8", seeds("10.0.0.8"), "calls: orders");
+        Server old = start("orders", "10.0.0.9", seeds("10.0.0.8"));
+        shop.awaitAnswersFrom("http://10.0.0.9");
+        String typo = "gossip.discovery.cluster: shopp";
+
+        List<Server> stalled = List.of(
+                start("orders", "10.0.0.10", seeds("10.0.0.8"), typo), start("orders", "10.0.0.11", seeds("10.0.0.7")));
+        stalled.forEach(it -> it.awaitOutput("not ready, because no seed has let it join"));
+        shop.awaitCalls(CALLS_BEYOND_THE_TIMEOUT);
+
+        assertThat(stalled.get(0).output()).contains("it has another cluster name");
+        assertThat(readiness("10.0.0.10")).isEqualTo(readiness("10.0.0.11")).contains("OUT_OF_SERVICE");
+        shop.assertNoCallFailed();
+
+        start("orders", "10.0.0.12", seeds("10.0.0.8"), typo, text("start-alone"))
+                .awaitOutput("callers cannot find it")
+                .awaitOutput(RUNNER);
+        old.stop();
+        Network.eventually(() -> assertThat(shop.calls()).last().asString().startsWith(Application.FAILED));
+    }
+
+    @Test
+    void neitherSilenceNorAnotherClusterNorAStrangerHoldsASeedBack() {
         start("billing", "10.0.0.8", seeds("10.0.0.8"), WRONG_KEY, "gossip.discovery.cluster: finance")
                 .awaitOutput(RUNNER);
         Server stranger = start(
                         "orders", "10.0.0.10", seeds("10.0.0.9"), WRONG_KEY, "gossip.discovery.join.timeout: 0s")
                 .awaitOutput(RUNNER);
 
-        Server orders = start("orders", "10.0.0.9", seeds("10.0.0.8, 10.0.0.7"));
+        Server orders = start("orders", "10.0.0.9", seeds("10.0.0.8, 10.0.0.7, 10.0.0.9"));
 
         orders.awaitOutput(RUNNER).awaitOutput("Cannot exchange packets with 10.0.0.10");
-        assertThat(orders.output())
-                .contains("callers cannot find it", "gossip.discovery.join.required", "it has another cluster name")
-                .doesNotContain("normal for the first node", REJECTED);
+        assertThat(orders.output()).contains("it has another cluster name").doesNotContain(REJECTED);
         stranger.stop();
+    }
+
+    @Test
+    void aSeedAndANewInstanceWithTheSameWrongKeyStallBesideARunningCluster() {
+        String both = seeds("10.0.0.8, 10.0.0.9");
+        Server shop = start("shop", "10.0.0.8", both, "calls: orders");
+        start("orders", "10.0.0.10", both);
+        shop.awaitAnswersFrom("http://10.0.0.10");
+
+        List<Server> wrong =
+                List.of(start("gateway", "10.0.0.9", both, WRONG_KEY), start("orders", "10.0.0.11", both, WRONG_KEY));
+        wrong.forEach(it -> it.awaitOutput("joined cluster").awaitOutput(REJECTED));
+        shop.awaitCalls(CALLS_BEYOND_THE_TIMEOUT);
+        assertThat(wrong).noneMatch(it -> it.output().contains(RUNNER));
+
+        on(BALANCER).run("cat cluster.key > wrong.key");
+        shop.awaitAnswersFrom("http://10.0.0.10", "http://10.0.0.11");
+        shop.assertNoCallFailed();
     }
 
     @Test
@@ -257,7 +297,7 @@ class SeedsGuideIT extends GuideWalkthrough {
         Server ide = start("stock", "10.0.0.8", seeds("10.0.0.8:7951"));
 
         ide.awaitOutput("it advertises 10.1.0.2:7946, which this node cannot reach")
-                .awaitOutput(RUNNER);
+                .awaitOutput("not ready, because no seed has let it join");
         assertThat(ide.output()).doesNotContain("reach this node", "cannot reach it at");
     }
 

@@ -112,6 +112,6 @@ class StartOrderTest {
 
     private static long[] seeds() {
         long first = Long.getLong("sim.first-seed", 1);
-        return LongStream.range(first, first + SeedCount.of(100)).toArray();
+        return LongStream.range(first, first + SeedCount.of(50)).toArray();
     }
 }

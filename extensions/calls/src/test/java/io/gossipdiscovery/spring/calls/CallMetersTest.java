@@ -81,7 +81,8 @@ class CallMetersTest {
 
         assertThat(get(shop, "prometheus")
                         .lines()
-                        .filter(it -> it.contains("gossip_service=") && !it.matches("gossip_(diagnosis|unresponsive_instances).*")))
+                        .filter(it -> it.contains("gossip_service=")
+                                && !it.matches("gossip_(diagnosis|unresponsive_instances).*")))
                 .allMatch(it -> it.contains("gossip_service=\"shop\""));
         assertThat(read(shop, "gossip_retries_total", "shop")).isEqualTo(3);
     }

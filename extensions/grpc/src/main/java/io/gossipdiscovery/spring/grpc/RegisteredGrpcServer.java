@@ -1,14 +1,10 @@
 package io.gossipdiscovery.spring.grpc;
 
-import java.util.Optional;
 import io.gossipdiscovery.grpc.internal.GrpcPort;
-import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.spring.internal.serviceregistry.OwnInstance;
 import io.gossipdiscovery.spring.serviceregistry.RegisteredServer;
-import java.net.InetAddress;
+import java.util.Optional;
 import org.springframework.aop.framework.AopInfrastructureBean;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
@@ -30,26 +26,28 @@ final class RegisteredGrpcServer implements RegisteredServer, Ordered, AopInfras
     @Override
     public Instance customize(Instance instance) {
         Optional<Integer> port = port();
-if (port.isPresent()) {
-return GrpcPort.addTo(instance, port.get(), hasTls());
-}
+        if (port.isPresent()) {
+            return GrpcPort.addTo(instance, port.get(), hasTls());
+        }
         return instance.port() > 0 && isServlet()
                 ? GrpcPort.addTo(instance, instance.port(), instance.secure())
                 : instance;
     }
 
     @Override
-public Optional<String> addressProperty() {
-return port().map(any -> ADDRESS);
-}
+    public Optional<String> addressProperty() {
+        return port().map(any -> ADDRESS);
+    }
 
-/** In-process servers and those on a Unix domain socket have no port. */
-private Optional<Integer> port() {
-return context.getBeansOfType(GrpcServerLifecycle.class).values().stream()
-.filter(it -> it.isRunning() && it.getPort() > 0).map(GrpcServerLifecycle::getPort).findFirst();
-}
+    /** In-process servers and those on a Unix domain socket have no port. */
+    private Optional<Integer> port() {
+        return context.getBeansOfType(GrpcServerLifecycle.class).values().stream()
+                .filter(it -> it.isRunning() && it.getPort() > 0)
+                .map(GrpcServerLifecycle::getPort)
+                .findFirst();
+    }
 
-/** Runs first, so that the customizers of the application see the port. */
+    /** Runs first, so that the customizers of the application see the port. */
     @Override
     public int getOrder() {
         return HIGHEST_PRECEDENCE;

@@ -10,10 +10,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
@@ -60,6 +63,26 @@ class OldRegistryOutageTest {
             caller.getBean(GossipNode.class).discovery().register(Instance.of("billing", "b", "127.0.0.1", OLD_PORT));
 
             await().untilAsserted(() -> assertThat(portsOf200Calls(caller)).containsOnly(9090));
+        }
+    }
+
+    @Test
+    void anApplicationThatTheOldRegistryListsBecomesReadyWithoutItsSeeds() {
+        try (ConfigurableApplicationContext alone = new SpringApplicationBuilder(Shop.class)
+                .web(WebApplicationType.NONE)
+                .registerShutdownHook(false)
+                .run(
+                        "--spring.application.name=shop",
+                        "--gossip.discovery.enabled=true",
+                        "--gossip.discovery.registration.port=8080",
+                        "--gossip.discovery.cluster=alone",
+                        "--gossip.discovery.bind.port=0",
+                        "--gossip.discovery.seeds=127.0.0.1:1",
+                        "--eureka.client.enabled=false",
+                        "--spring.cloud.discovery.reactive.enabled=false")) {
+            assertThat(alone.getBean(GossipNode.class).discovery().registered()).hasSize(1);
+            assertThat(alone.getBean(ApplicationAvailability.class).getReadinessState())
+                    .isEqualTo(ReadinessState.ACCEPTING_TRAFFIC);
         }
     }
 

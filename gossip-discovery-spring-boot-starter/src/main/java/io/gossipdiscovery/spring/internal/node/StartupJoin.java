@@ -158,7 +158,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered, AopInfrast
             Reason reason = gate.reasonToWait(facts, now, now.minus(doubtedAt)).orElse(null);
             reasonToWait = reason == null ? null : explain(reason, gate) + tried(facts);
             if (reason == null) {
-                logEnd(facts, gate, !logged.isEmpty());
+                logEnd(facts, gate, join.status().hasView(), !logged.isEmpty());
                 return true;
             }
             if (reason == Reason.REQUIRED_JOIN_FAILED) {
@@ -182,11 +182,10 @@ public final class StartupJoin implements ApplicationRunner, Ordered, AopInfrast
         return node.running().map(GossipDiscovery::isRunning).orElseGet(node::isRunning) && !context.isClosed();
     }
 
-    private void logEnd(JoinFacts facts, JoinGate gate, boolean hasWarned) {
+    private void logEnd(JoinFacts facts, JoinGate gate, boolean hasView, boolean hasWarned) {
         // With ready seeds, the platform may have confirmed that there is nobody to join.
-        boolean isFirst = facts.readyNodes() == ReadyNodes.NONE
-                || facts.is(Fact.IS_SEED) && !facts.is(Fact.REJECTED)
-                || facts.tried().isEmpty();
+        boolean isFirst =
+                facts.readyNodes() == ReadyNodes.NONE || facts.is(Fact.IS_SEED) && !facts.is(Fact.REJECTED) || hasView;
         if (!gate.isWaived() && !facts.is(Fact.JOINED) && !facts.is(Fact.HAS_PEER) && !isFirst) {
             log.warn(
                     "This application continues although no seed has let it join, so {}. It keeps trying. To make such a start fail instead, set gossip.discovery.join.required.{}",

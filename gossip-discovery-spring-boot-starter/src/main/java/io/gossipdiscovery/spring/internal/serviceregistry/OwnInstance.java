@@ -1,7 +1,5 @@
 package io.gossipdiscovery.spring.internal.serviceregistry;
 
-import io.gossipdiscovery.spring.serviceregistry.RegisteredServer;
-import java.net.InetAddress;
 import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.model.Address;
@@ -11,7 +9,9 @@ import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.serviceregistry.GossipRegistration;
+import io.gossipdiscovery.spring.serviceregistry.RegisteredServer;
 import io.gossipdiscovery.spring.serviceregistry.RegistrationCustomizer;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -144,12 +144,14 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
         }
         started = instance;
         Instance whole = complete(instance);
-requireReachable(whole, "server.address", server.address());
-for (RegisteredServer other : context.getBeanProvider(RegisteredServer.class)) {
-other.addressProperty().ifPresent(property -> Binder.get(context.getEnvironment()).bind(property, InetAddress.class)
-.ifBound(it -> requireReachable(whole, property, Address.of(it, 1))));
-}
-return whole;
+        requireReachable(whole, "server.address", server.address());
+        for (RegisteredServer other : context.getBeanProvider(RegisteredServer.class)) {
+            other.addressProperty()
+                    .ifPresent(property -> Binder.get(context.getEnvironment())
+                            .bind(property, InetAddress.class)
+                            .ifBound(it -> requireReachable(whole, property, Address.of(it, 1))));
+        }
+        return whole;
     }
 
     /** Builds the metadata of the running instance again, from changed properties. */

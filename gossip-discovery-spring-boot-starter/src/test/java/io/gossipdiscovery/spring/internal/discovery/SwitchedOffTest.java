@@ -1,6 +1,5 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +11,7 @@ import io.gossipdiscovery.spring.serviceregistry.GossipRegistration;
 import io.gossipdiscovery.spring.serviceregistry.GossipServiceRegistry;
 import java.net.URI;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -78,9 +78,9 @@ class SwitchedOffTest {
             if (type != null && type.getName().startsWith("io.gossipdiscovery.")) {
                 injectable.add(type);
                 for (Class<?> it : ClassUtils.getAllInterfacesForClassAsSet(type)) {
-injectable.add(it);
-injectable.addAll(List.of(it.getInterfaces()));
-}
+                    injectable.add(it);
+                    injectable.addAll(List.of(it.getInterfaces()));
+                }
             }
         }
         injectable.removeIf(

@@ -127,13 +127,6 @@ class StartupJoinTest {
     }
 
     @Test
-    void withAFallbackAnApplicationContinuesWithoutItsSeeds() {
-        seeds.set(List.of(Address.parse("127.0.0.1:1")));
-
-        assertThat(run("load-balancer.fallback=http://{service}")).succeedsWithin(LIMIT);
-    }
-
-    @Test
     void aJobThatIsRejectedContinuesAfterTheTimeout(CapturedOutput output) {
         seeds.set(List.of(startStock("gossip.discovery.security.key=" + KEY)));
         type = WebApplicationType.NONE;

@@ -42,6 +42,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.client.loadbalancer.ResponseData;
@@ -71,6 +73,17 @@ class FallbackCallsTest {
 
     private final String service = "orders-" + SERVICES.incrementAndGet();
     private final Instance instance = Instance.of(service, "pod", "127.0.0.1", pod.instance.port());
+
+    @Test
+    void withAFallbackAnApplicationBecomesReadyWithoutItsSeeds() {
+        ConfigurableApplicationContext alone = APPLICATIONS.start(
+                "alone",
+                "gossip.discovery.seeds=127.0.0.1:1",
+                "gossip.discovery.load-balancer.fallback=http://{service}");
+
+        assertThat(alone.getBean(ApplicationAvailability.class).getReadinessState())
+                .isEqualTo(ReadinessState.ACCEPTING_TRAFFIC);
+    }
 
     /** The instances that a plain fallback must not lead to. */
     enum Restriction {
