@@ -131,7 +131,7 @@ class ClientGuideIT extends GuideWalkthrough {
     /** Each instance serves at most 20 calls a second, so one alone cannot take the calls of both callers. */
     @Test
     void aSeedThatIsCutOffTakesNoInstanceAwayAsWithAFixedList() {
-        String busy = "{work-millis: 50, server.tomcat.threads: {max: 1, min-spare: 1}}";
+        String busy = "work-millis: 50";
         Stream.of(8, 10, 11)
                 .map(it -> member("orders", "10.0.0." + it, busy))
                 .toList()

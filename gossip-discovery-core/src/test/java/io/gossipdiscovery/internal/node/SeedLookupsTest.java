@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-class PeerSearchTest {
+class SeedLookupsTest {
     @RegisterExtension
     final Nodes nodes = new Nodes();
 
