@@ -41,8 +41,14 @@ public record JoinFacts(Set<Fact> facts, ReadyNodes readyNodes, List<String> tri
          * The node has registered instances and found peers, but none has reached it at its advertised address. If the
          * platform lists ready nodes, only these count, because any other peer might be behind the same NAT.
          */
-        UNREACHABLE
-    }
+        UNREACHABLE;
+
+void addTo(Set<Fact> facts, boolean isTrue) {
+if (isTrue) {
+facts.add(this);
+}
+}
+}
 
     /** Whether the platform lists other nodes as ready, and whether this node has joined one of them. */
     public enum ReadyNodes {

@@ -58,7 +58,11 @@ public final class JoinMonitor {
             return List.of();
         }
 
-        default boolean isLive(Address member) {
+        default List<Instance> registered() {
+return List.of();
+}
+
+default boolean isLive(Address member) {
             return false;
         }
 
@@ -201,58 +205,28 @@ public final class JoinMonitor {
     }
 
     /** Returns what is known now. Does no I/O. */
-    public JoinFacts facts() {
-        Set<Fact> facts = EnumSet.noneOf(Fact.class);
-        BiConsumer<Fact, Boolean> set = (fact, isTrue) -> {
-            if (isTrue) {
-                facts.add(fact);
-            }
-        };
-        boolean hasJoined = hasJoined(); // read first, so that the members are at least as recent
-        List<SeedLookup> found = seeds.answers();
-        List<Instance> own = host.members().stream()
-                .limit(1)
-                .flatMap(it -> it.instances().stream())
-                .toList();
-        boolean areConfigured = !found.isEmpty() && !hasDefaultSeeds();
-        boolean isOfOthers = mayMeetOthers();
-        set.accept(Fact.JOINED, hasJoined);
-        set.accept(Fact.HAS_PEER, hasPeer());
-        set.accept(Fact.HAS_READY_PEER, hasReadyPeer());
-        set.accept(Fact.SERVES, own.stream().anyMatch(it -> it.port() != 0));
-        set.accept(
-                Fact.IS_SEED,
-                !areConfigured
-                        || hasMetItself
-                        || self().filter(seeds.addresses()::contains).isPresent());
-        set.accept(Fact.EMPTY_NAME, hasEmptyName() && clock.getAsLong() - resolvedNanos >= SeedAnswers.CURRENT_NANOS);
-        set.accept(
-                Fact.NO_ADDRESS,
-                !config.seeds().isEmpty() && currentAddresses().findAny().isEmpty());
-        set.accept(
-                Fact.SEED_MAY_ANSWER,
-                !hasJoined
-                        && (host == CLIENT
-                                ? areConfigured
-                                : hasPeer() || found.stream().anyMatch(SeedLookup::isPending)));
-        for (List<Address> ports : missingSeeds()) {
-            set.accept(Fact.SEED_MAY_ANSWER, host != CLIENT && answers.mayRunNode(ports, isOfOthers, freshNanos));
-            set.accept(Fact.SEED_UNASKED, host != CLIENT && !isOfOthers && isUnasked(ports));
-            for (Address port : ports) {
-                set.accept(Fact.SEED_ANSWERS, has(port, Kind.NODE));
-                answers.rejection(port, clock.getAsLong())
-                        .filter(any -> !isOfOthers)
-                        .ifPresent(it -> {
-                            boolean isRejected = it.kind() == Kind.REJECTED || ports.size() == 1;
-                            facts.add(isRejected ? Fact.REJECTED : Fact.MEETS_OTHER_CLUSTER);
-                            set.accept(Fact.REJECTED_BY_CLUSTER, isRejected && it.hasReadyPeer());
-                        });
-            }
-        }
-        boolean hasFoundPeer = facts.contains(hasJoined ? Fact.HAS_PEER : Fact.SEED_ANSWERS);
-        set.accept(Fact.UNREACHABLE, !own.isEmpty() && !isReached() && (hasFoundPeer || host.isUnreached()));
-        return new JoinFacts(facts, readyNodes(hasJoined), explain());
-    }
+public JoinFacts facts() {
+boolean hasJoined = hasJoined(); // read first, so that the members are at least as recent
+boolean areConfigured = !seeds.answers().isEmpty() && !hasDefaultSeeds();
+boolean isPending = seeds.answers().stream().anyMatch(SeedLookup::isPending);
+Set<Fact> facts = EnumSet.noneOf(Fact.class);
+missingSeeds().forEach(ports -> facts.addAll(answers.factsOf(ports, mayMeetOthers(), freshNanos, clock.getAsLong())));
+if (host == CLIENT) {
+// A client cannot start a cluster, so it waits even for seeds that refuse.
+facts.removeAll(Set.of(Fact.SEED_MAY_ANSWER, Fact.SEED_UNASKED));
+}
+Fact.SEED_MAY_ANSWER.addTo(facts, !hasJoined && (host == CLIENT ? areConfigured : hasPeer() || isPending));
+Fact.JOINED.addTo(facts, hasJoined);
+Fact.HAS_PEER.addTo(facts, hasPeer());
+Fact.HAS_READY_PEER.addTo(facts, hasReadyPeer());
+Fact.SERVES.addTo(facts, host.registered().stream().anyMatch(it -> it.port() != 0));
+Fact.IS_SEED.addTo(facts, !areConfigured || hasMetItself || self().filter(seeds.addresses()::contains).isPresent());
+Fact.EMPTY_NAME.addTo(facts, hasEmptyName() && clock.getAsLong() - resolvedNanos >= SeedAnswers.CURRENT_NANOS);
+Fact.NO_ADDRESS.addTo(facts, !config.seeds().isEmpty() && currentAddresses().findAny().isEmpty());
+boolean hasFoundPeer = facts.contains(hasJoined ? Fact.HAS_PEER : Fact.SEED_ANSWERS) || host.isUnreached();
+Fact.UNREACHABLE.addTo(facts, !host.registered().isEmpty() && hasFoundPeer && !isReached());
+return new JoinFacts(facts, readyNodes(hasJoined), explain());
+}
 
     private ReadyNodes readyNodes(boolean hasJoined) {
         List<Address> listed = ready;
@@ -270,7 +244,7 @@ public final class JoinMonitor {
      * firewall that rejects connections looks the same, which only a fallback makes harmless.
      */
     private boolean runsNoNode(List<Address> listed) {
-        return listed.stream().allMatch(it -> hasFallback && has(it, Kind.REFUSED));
+        return listed.stream().allMatch(it -> hasFallback && answers.has(it, Kind.REFUSED, freshNanos));
     }
 
     private boolean isReached() {
@@ -300,7 +274,7 @@ public final class JoinMonitor {
     private List<List<Address>> missingSeeds() {
         Address self = self().orElse(null);
         return seeds.answers().stream()
-                .flatMap(it -> DefaultSeeds.group(it.current()).stream())
+                .flatMap(it -> DefaultSeeds.group(it.addresses()).stream())
                 .filter(ports -> ports.stream().noneMatch(it -> !it.equals(self) && host.isLive(it)))
                 .toList();
     }
@@ -313,13 +287,7 @@ public final class JoinMonitor {
                         .isPresent();
     }
 
-    private boolean has(Address seed, Kind kind) {
-        return answers.since(seed, freshNanos).filter(it -> it.kind() == kind).isPresent();
-    }
-
-    private boolean isUnasked(List<Address> ports) {
-        return ports.stream().anyMatch(it -> answers.since(it, freshNanos).isEmpty());
-    }
+    
 
     /**
      * Records the progress of the protocol, as {@link JoinTracker#update} does, and returns whether the node has joined.
@@ -400,7 +368,7 @@ public final class JoinMonitor {
         if (!readySeeds.isEmpty()) {
             readyLookups.runEvery(WAITING_NANOS);
         }
-        walks.runEvery(toAsk().anyMatch(this::isUnasked) ? 0 : WAITING_NANOS);
+        walks.runEvery(toAsk().anyMatch(it -> answers.isUnasked(it, freshNanos)) ? 0 : WAITING_NANOS);
     }
 
     private Stream<List<Address>> toAsk() {
