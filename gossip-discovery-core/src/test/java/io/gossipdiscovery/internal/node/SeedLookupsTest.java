@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-class PeerSearchTest {
+class SeedLookupsTest {
     @RegisterExtension
     final Nodes nodes = new Nodes();
 
@@ -61,7 +61,7 @@ class PeerSearchTest {
                 IntStream.rangeClosed(1, 1000).mapToObj(it -> "127.0.0.1:" + it).toList();
 
         assertThat(nodes.startWith(config -> config.seeds(seeds)).diagnostics().explainSeeds())
-                .hasSize(PeerSearch.MAX_EXPLAINED + 1)
+                .hasSize(11)
                 .endsWith("and 990 more");
     }
 
