@@ -103,9 +103,12 @@ public final class ServiceAnswers {
         onUnprobedCall.run();
     }
 
-    /** Records a response with an HTTP status, however late it is. */
+    /**
+     * Records a response with an HTTP status, however late it is. A server error is no evidence against the other
+     * instances, or one that fails quickly would attract the calls of those that work slowly.
+     */
     public synchronized void answered(Target instance, int status, long startNanos, long nowNanos) {
-        answers++;
+        answers += status < 500 ? 1 : 0;
         guard.answered(nowNanos - startNanos, nowNanos);
         if (status < 502 || status > 504) {
             silences.remove(instance);

@@ -95,6 +95,32 @@ class ServiceAnswersTest {
     }
 
     @Test
+    void aSlowInstanceLosesNoCallToOneThatAnswersWithServerErrors() {
+        assertThat(callsToASlowInstanceBesideOneThatAnswers(500)).isEqualTo(50);
+    }
+
+    @Test
+    void aSlowInstanceLosesCallsToOneThatServesThem() {
+        assertThat(callsToASlowInstanceBesideOneThatAnswers(200)).isLessThan(20);
+    }
+
+    /** Sends 100 calls in five seconds, within which the first instance answers none, and the second one all at once. */
+    private int callsToASlowInstanceBesideOneThatAnswers(int status) {
+        int calls = 0;
+        for (int i = 0; i < 100; i++) {
+            int chosen = answers.choose(List.of(1, 2), turn, ServiceAnswersTest::target, catalog, now);
+            answers.started(target(chosen), now);
+            if (chosen == 1) {
+                calls++;
+            } else {
+                answers.answered(target(chosen), status, now, now);
+            }
+            now += MILLISECONDS.toNanos(50);
+        }
+        return calls;
+    }
+
+    @Test
     void aCallSchedulesASweepAgainIfTheEarlierOneWasLost() {
         answers.started(target(1), now);
         answers.started(target(2), now);
