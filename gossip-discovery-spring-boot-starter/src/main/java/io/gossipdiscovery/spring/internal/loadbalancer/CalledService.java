@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.catalog.Caller;
 import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.node.Node;
@@ -65,7 +66,6 @@ public final class CalledService
         ServiceInstance instance = chosen == null ? null : chosen.getServer();
         Node running = node.runningNode().orElse(null);
         if (instance != null && running != null) {
-
             running.callers()
                     .missingServices()
                     .add(service, sourceOf(instance, service, node.catalog()), Instant.now());
@@ -83,7 +83,6 @@ public final class CalledService
         if (instance == null && completion.status() == CompletionContext.Status.DISCARD) {
             running.callers().missingServices().add(service, Found.NOWHERE, Instant.now());
         } else if (instance != null && completion.status() == CompletionContext.Status.SUCCESS) {
-
             // An error response does not keep an unconfirmed instance listed, because it may come from a proxy.
             Object response = completion.getClientResponse();
             if (!ResponseStatus.isMissing(response) && ResponseStatus.of(response) < 300) {
@@ -118,17 +117,13 @@ public final class CalledService
 
     /** Returns where a load balancer has found an instance that it has chosen. The WebMVC gateway wraps the instance, so only its address identifies it. */
     public static Found sourceOf(ServiceInstance instance, String service, Catalog catalog) {
-        boolean isOurs = instance instanceof GossipServiceInstance
-                || catalog.all(service).stream()
-                        .anyMatch(it -> it.instance().port() == instance.getPort()
-                                && hasHost(instance, it.instance().host()));
+        if (instance instanceof GossipServiceInstance) {
+            return Found.BY_GOSSIP;
+        }
+        Target called = targetOf(instance);
+        boolean isOurs = catalog.all(service).stream()
+                .map(CatalogEntry::instance)
+                .anyMatch(it -> it.port() == called.port() && it.host().equalsIgnoreCase(called.host()));
         return isOurs ? Found.BY_GOSSIP : Found.IN_OTHER_REGISTRY;
-    }
-
-    private static boolean hasHost(ServiceInstance instance, String host) {
-        String given = Objects.requireNonNullElse(instance.getHost(), "");
-        return given.startsWith("[")
-                ? given.length() == host.length() + 2 && given.startsWith(host, 1)
-                : given.equals(host);
     }
 }
