@@ -1,9 +1,10 @@
 package io.gossipdiscovery.bench;
 
-import io.gossipdiscovery.bench.calls.FrozenInstance;
 import io.gossipdiscovery.bench.calls.IdleApplication;
 import io.gossipdiscovery.bench.calls.Launch;
+import io.gossipdiscovery.bench.calls.LostInstance;
 import io.gossipdiscovery.bench.calls.StarterCost;
+import io.gossipdiscovery.bench.calls.UnresponsiveInstance;
 import io.gossipdiscovery.bench.cluster.FrozenNode;
 import io.gossipdiscovery.bench.cluster.IdleTraffic;
 import io.gossipdiscovery.bench.cluster.KilledNode;
@@ -36,7 +37,9 @@ public final class Benchmarks {
         all.put("kill", List.of(new KilledNode(32), new KilledNode(100)));
         all.put("silent-host", List.of(new SilentHost(32)));
         all.put("freeze", List.of(new FrozenNode(32)));
-        all.put("frozen-instance", List.of(new FrozenInstance()));
+        all.put("lost-instance", List.of(new LostInstance()));
+        all.put("unresponsive", List.of(UnresponsiveInstance.withLiveNode()));
+        all.put("sidecar", List.of(UnresponsiveInstance.behindSidecar()));
         all.put("leave", List.of(new LeavingNode(100)));
         all.put("metadata", List.of(new MetadataChange(100)));
         all.put("loss", List.of(new PacketLoss(32, 20), new PacketLoss(32, 30), new PacketLoss(32, 40)));

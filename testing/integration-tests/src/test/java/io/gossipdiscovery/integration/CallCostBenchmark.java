@@ -113,17 +113,21 @@ class CallCostBenchmark {
     /** Measures elapsed time, which includes the time that threads wait for the balancer's lock. */
     @ParameterizedTest
     @CsvSource({
-        "false, 1, false",
-        "false, 64, false",
-        "true, 1, false",
-        "true, 64, false",
-        "false, 1, true",
-        "false, 64, true",
-        "true, 1, true",
-        "true, 64, true"
+        "false, 1, false, 5",
+        "false, 64, false, 5",
+        "true, 1, false, 5",
+        "true, 64, false, 5",
+        "false, 1, false, 1000",
+        "false, 64, false, 1000",
+        "true, 1, false, 1000",
+        "true, 64, false, 1000",
+        "false, 1, true, 5",
+        "false, 64, true, 5",
+        "true, 1, true, 5",
+        "true, 64, true, 5"
     })
-    void aCallCostsLittleMoreThanWithPlainSpringCloud(boolean isReactive, int threads, boolean hasLoadBalancer)
-            throws Exception {
+    void aCallCostsLittleMoreThanWithPlainSpringCloud(
+            boolean isReactive, int threads, boolean hasLoadBalancer, int count) throws Exception {
         String setting = "spring.cloud.discovery.reactive.enabled=" + isReactive;
         ExecutorService pool = Executors.newFixedThreadPool(threads);
         try (Applications first = new Applications();
@@ -131,12 +135,12 @@ class CallCostBenchmark {
             RestClient ours = client(
                     ComparedCallers.start(
                             first,
-                            instances(3),
+                            instances(count),
                             true,
                             setting,
                             "gossip.discovery.load-balancer.enabled=" + hasLoadBalancer),
                     HttpStatus.OK);
-            RestClient plain = client(ComparedCallers.start(second, instances(3), false, setting), HttpStatus.OK);
+            RestClient plain = client(ComparedCallers.start(second, instances(count), false, setting), HttpStatus.OK);
             List<Double> ratios = new ArrayList<>();
             for (int round = 0; round < ROUNDS; round++) {
                 ratios.add(elapsed(ours, pool, threads) / elapsed(plain, pool, threads));
@@ -144,8 +148,8 @@ class CallCostBenchmark {
             Collections.sort(ratios);
             double median = ratios.get(ROUNDS / 2);
             System.out.printf(
-                    "our load balancer %s, reactive %s, %d threads: %.2f times plain Spring Cloud%n",
-                    hasLoadBalancer, isReactive, threads, median);
+                    "our load balancer %s, reactive %s, %d threads, %d instances: %.2f times plain Spring Cloud%n",
+                    hasLoadBalancer, isReactive, threads, count, median);
 
             assertThat(median).isLessThan(hasLoadBalancer ? MAX_RATIO_TO_PLAIN : MAX_DEFAULT_RATIO_TO_PLAIN);
         } finally {

@@ -18,7 +18,13 @@ public record AppProcess(ChildProcess process, AppReport report) implements Auto
 
     /** Starts a jar at a port, and waits until it is ready. Only the first compiler runs, to spare the CPU. */
     static AppProcess startAndAwait(String jar, int port, List<String> properties) {
+        return startAndAwait(List.of(), jar, port, properties);
+    }
+
+    /** Does the same through a launcher, which is a command that runs the rest of its arguments. */
+    static AppProcess startAndAwait(List<String> launcher, String jar, int port, List<String> properties) {
         AppProcess app = start(
+                launcher,
                 jar,
                 List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar", jar(jar).toString()),
                 Discovery.with(properties, "server.port=" + port));
@@ -28,8 +34,13 @@ public record AppProcess(ChildProcess process, AppReport report) implements Auto
 
     /** Starts the application that {@code jvmArguments} select. The name marks its output. */
     public static AppProcess start(String name, List<String> jvmArguments, List<String> properties) {
-        List<String> command =
-                new ArrayList<>(List.of(ChildProcess.java(), ChildProcess.SAME_HOME, "-Xmx256m", "-Dserver.port=0"));
+        return start(List.of(), name, jvmArguments, properties);
+    }
+
+    private static AppProcess start(
+            List<String> launcher, String name, List<String> jvmArguments, List<String> properties) {
+        List<String> command = new ArrayList<>(launcher);
+        command.addAll(List.of(ChildProcess.java(), ChildProcess.SAME_HOME, "-Xmx256m", "-Dserver.port=0"));
         command.addAll(jvmArguments);
         command.add("--logging.level.root=error");
         command.add("--spring.main.banner-mode=off");

@@ -11,11 +11,19 @@ import java.util.function.Supplier;
 
 /** Starts the program {@code consul} as a single server. */
 final class ConsulAgent {
+    static final int USUAL_PORT = 8500;
+
     private ConsulAgent() {}
 
     /** Returns a function that starts the server, and waits until it accepts registrations. */
     static Supplier<ChildProcess> at(int port, Path data) {
-        List<String> command = List.of(
+        return at(port, data, List.of());
+    }
+
+    /** Does the same through a launcher, which is a command that runs the rest of its arguments. */
+    static Supplier<ChildProcess> at(int port, Path data, List<String> launcher) {
+        List<String> command = Discovery.with(
+                launcher,
                 "consul",
                 "agent",
                 "-server",

@@ -58,7 +58,7 @@ enum Discovery {
         return Optional.of(() -> AppProcess.startAndAwait(jar, port, properties).process());
     }
 
-    private static Path newDataDirectory() {
+    static Path newDataDirectory() {
         return Path.of(
                 System.getProperty("bench.directory"),
                 "runner/target/data",

@@ -28,7 +28,7 @@ public final class FailedCalls {
     /** The lifetime of Spring's cache. Each fault begins at a random moment within it. */
     private static final Duration CACHE_TIME = Duration.ofSeconds(35);
 
-    private static final Duration SHORT_PAUSE = Duration.ofMillis(400);
+    static final Duration SHORT_PAUSE = Duration.ofMillis(400);
 
     /** How long the calls are watched from the start of a short pause. */
     private static final Duration AFTER_PAUSE = Duration.ofSeconds(3);
