@@ -5,13 +5,19 @@ import static io.gossipdiscovery.integration.Http.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.integration.Callers.Caller;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.spring.admin.GossipAdminAutoConfiguration;
+import io.gossipdiscovery.spring.bus.GossipBusAutoConfiguration;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
+import io.gossipdiscovery.spring.migration.GossipMigrationAutoConfiguration;
+import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -20,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 
 /** With the starter alone, each client and gateway passes over an instance that does not answer. */
@@ -28,6 +36,14 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 class UnresponsiveCallsTest {
     /** The calls after a failed one among which there is no trial, however slow the machine is. */
     private static final int CALLS = 10;
+
+    /** The extensions on this class path need a node. */
+    private static final String WITHOUT_EXTENSIONS = String.join(
+            ",",
+            Applications.WITHOUT_CALLS,
+            GossipMigrationAutoConfiguration.class.getName(),
+            GossipAdminAutoConfiguration.class.getName(),
+            GossipBusAutoConfiguration.class.getName());
 
     private final Callers patient = new Callers();
     private final Callers impatient = new Callers(LIMIT, Duration.ofSeconds(1));
@@ -114,6 +130,50 @@ class UnresponsiveCallsTest {
 
             assertThat(calls(caller)).filteredOn(it -> it).hasSize(CALLS / 2);
         }
+    }
+
+    @Test
+    void aClientPassesOverAWrongPortAndADeadlockedInstance() throws IOException {
+        String cluster = "gossip.discovery.cluster=test-" + UUID.randomUUID();
+        try (Applications members = new Applications(cluster);
+                Backend good = Backend.plain();
+                Backend stuck = Backend.plain()) {
+            GossipDiscovery seed = members.start(WebApplicationType.NONE, "seed", ComparedCallers.Application.class)
+                    .getBean(GossipNode.class)
+                    .discovery();
+            seed.register(Instance.of(SERVICE, "good", "127.0.0.1", good.port()));
+            seed.register(Instance.of(SERVICE, "faulty", "127.0.0.1", good.refusingPort()));
+            String seeds = "gossip.discovery.seeds=" + seed.self().address();
+            try (Callers clients = new Callers(
+                    LIMIT,
+                    Duration.ofSeconds(1),
+                    "gossip.discovery.mode=client",
+                    WITHOUT_EXTENSIONS,
+                    "spring.cloud.bus.enabled=false",
+                    cluster,
+                    seeds)) {
+                Caller caller = clients.byName.get("RestTemplate");
+                await().atMost(LIMIT).until(() -> listedPorts(caller).size() == 2);
+
+                assertThat(calls(caller)).containsOnlyOnce(false);
+                assertThat(listedPorts(caller)).hasSize(2);
+
+                stuck.neverAnswer();
+                seed.register(Instance.of(SERVICE, "faulty", "127.0.0.1", stuck.port()));
+                await().atMost(LIMIT).until(() -> listedPorts(caller).contains(stuck.port()));
+                await().atMost(LIMIT).until(() -> goodShareOfConcurrentCalls(caller, good) > 0.75);
+                assertThat(stuck.arrivals).isNotEmpty();
+
+                stuck.forgetHangingCalls();
+                await().atMost(LIMIT).until(() -> goodShareOfConcurrentCalls(caller, good) == 0.5);
+            }
+        }
+    }
+
+    private static List<Integer> listedPorts(Caller caller) {
+        return caller.application().getBean(DiscoveryClient.class).getInstances(SERVICE).stream()
+                .map(ServiceInstance::getPort)
+                .toList();
     }
 
     private static double goodShareOfConcurrentCalls(Caller caller, Backend good) {
