@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 
 /**
  * Counts the calls that fail while one of three instances runs but does not answer, and measures when it has its share
- * again. All faults run side by side, each with the starter alone and with the tuned Consul.
+ * again. All faults run side by side, each with the starter alone and, if it is on the PATH, with the tuned Consul.
  */
 public final class UnresponsiveInstance implements Benchmark {
     private static final Duration FAULT_TIME = Duration.ofMinutes(5);
@@ -59,7 +59,9 @@ public final class UnresponsiveInstance implements Benchmark {
         try {
             for (Fault fault : faults) {
                 deployments.add(new FaultyDeployment(fault, Discovery.GOSSIP));
-                deployments.add(new FaultyDeployment(fault, Discovery.CONSUL_TUNED));
+                if (Machine.hasProgram("consul")) {
+                    deployments.add(new FaultyDeployment(fault, Discovery.CONSUL_TUNED));
+                }
             }
             deployments.parallelStream().forEach(FaultyDeployment::startProviders);
             deployments.parallelStream().forEach(FaultyDeployment::startCallers);
