@@ -11,9 +11,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.grpc.internal.SteadyPolicyProvider;
+import io.gossipdiscovery.internal.catalog.ServiceAnswers;
+import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.Setting;
+import io.gossipdiscovery.internal.node.Callers;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.calls.CallGraph;
 import io.gossipdiscovery.model.Instance;
@@ -47,6 +50,7 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,6 +67,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real channels, servers and nodes on loopback. */
 class GossipChannelsTest {
@@ -433,6 +439,27 @@ class GossipChannelsTest {
                     .isThrownBy(() -> Names.call(channel, Duration.ofMillis(300)));
             return caller.diagnostics().counters().get("probes.answered") >= 3;
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aServerThatTheNodeFindsUnresponsiveIsPassedOverUnlessThatIsSwitchedOff(boolean avoids) throws IOException {
+        Callers callers = ((Node) node).callers();
+        callers.setAvoidsUnresponsive(avoids);
+        register("a");
+        Target other = Target.of(register("b"));
+        ManagedChannel channel = build(orders());
+        awaitTurns(channel, "a", "b");
+        ServiceAnswers answers = callers.answers().of("orders");
+
+        Set<String> called = new HashSet<>();
+        for (int i = 0; i < 40; i++) {
+            answers.started(other, System.nanoTime());
+            answers.failed(other, ServiceAnswers.Failure.HANDSHAKE, System.nanoTime());
+            called.add(Names.call(channel, Duration.ofMinutes(1)));
+        }
+
+        assertThat(called).isEqualTo(avoids ? Set.of("a") : Set.of("a", "b"));
     }
 
     private GossipDiscovery node(NodeConfig config) {

@@ -43,12 +43,12 @@ public record JoinFacts(Set<Fact> facts, ReadyNodes readyNodes, List<String> tri
          */
         UNREACHABLE;
 
-void addTo(Set<Fact> facts, boolean isTrue) {
-if (isTrue) {
-facts.add(this);
-}
-}
-}
+        void addTo(Set<Fact> facts, boolean isTrue) {
+            if (isTrue) {
+                facts.add(this);
+            }
+        }
+    }
 
     /** Whether the platform lists other nodes as ready, and whether this node has joined one of them. */
     public enum ReadyNodes {

@@ -26,7 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -59,10 +58,10 @@ public final class JoinMonitor {
         }
 
         default List<Instance> registered() {
-return List.of();
-}
+            return List.of();
+        }
 
-default boolean isLive(Address member) {
+        default boolean isLive(Address member) {
             return false;
         }
 
@@ -205,28 +204,34 @@ default boolean isLive(Address member) {
     }
 
     /** Returns what is known now. Does no I/O. */
-public JoinFacts facts() {
-boolean hasJoined = hasJoined(); // read first, so that the members are at least as recent
-boolean areConfigured = !seeds.answers().isEmpty() && !hasDefaultSeeds();
-boolean isPending = seeds.answers().stream().anyMatch(SeedLookup::isPending);
-Set<Fact> facts = EnumSet.noneOf(Fact.class);
-missingSeeds().forEach(ports -> facts.addAll(answers.factsOf(ports, mayMeetOthers(), freshNanos, clock.getAsLong())));
-if (host == CLIENT) {
-// A client cannot start a cluster, so it waits even for seeds that refuse.
-facts.removeAll(Set.of(Fact.SEED_MAY_ANSWER, Fact.SEED_UNASKED));
-}
-Fact.SEED_MAY_ANSWER.addTo(facts, !hasJoined && (host == CLIENT ? areConfigured : hasPeer() || isPending));
-Fact.JOINED.addTo(facts, hasJoined);
-Fact.HAS_PEER.addTo(facts, hasPeer());
-Fact.HAS_READY_PEER.addTo(facts, hasReadyPeer());
-Fact.SERVES.addTo(facts, host.registered().stream().anyMatch(it -> it.port() != 0));
-Fact.IS_SEED.addTo(facts, !areConfigured || hasMetItself || self().filter(seeds.addresses()::contains).isPresent());
-Fact.EMPTY_NAME.addTo(facts, hasEmptyName() && clock.getAsLong() - resolvedNanos >= SeedAnswers.CURRENT_NANOS);
-Fact.NO_ADDRESS.addTo(facts, !config.seeds().isEmpty() && currentAddresses().findAny().isEmpty());
-boolean hasFoundPeer = facts.contains(hasJoined ? Fact.HAS_PEER : Fact.SEED_ANSWERS) || host.isUnreached();
-Fact.UNREACHABLE.addTo(facts, !host.registered().isEmpty() && hasFoundPeer && !isReached());
-return new JoinFacts(facts, readyNodes(hasJoined), explain());
-}
+    public JoinFacts facts() {
+        boolean hasJoined = hasJoined(); // read first, so that the members are at least as recent
+        boolean areConfigured = !seeds.answers().isEmpty() && !hasDefaultSeeds();
+        boolean isPending = seeds.answers().stream().anyMatch(SeedLookup::isPending);
+        Set<Fact> facts = EnumSet.noneOf(Fact.class);
+        missingSeeds()
+                .forEach(ports -> facts.addAll(answers.factsOf(ports, mayMeetOthers(), freshNanos, clock.getAsLong())));
+        if (host == CLIENT) {
+            // A client cannot start a cluster, so it waits even for seeds that refuse.
+            facts.removeAll(Set.of(Fact.SEED_MAY_ANSWER, Fact.SEED_UNASKED));
+        }
+        Fact.SEED_MAY_ANSWER.addTo(facts, !hasJoined && (host == CLIENT ? areConfigured : hasPeer() || isPending));
+        Fact.JOINED.addTo(facts, hasJoined);
+        Fact.HAS_PEER.addTo(facts, hasPeer());
+        Fact.HAS_READY_PEER.addTo(facts, hasReadyPeer());
+        Fact.SERVES.addTo(facts, host.registered().stream().anyMatch(it -> it.port() != 0));
+        Fact.IS_SEED.addTo(
+                facts,
+                !areConfigured
+                        || hasMetItself
+                        || self().filter(seeds.addresses()::contains).isPresent());
+        Fact.EMPTY_NAME.addTo(facts, hasEmptyName() && clock.getAsLong() - resolvedNanos >= SeedAnswers.CURRENT_NANOS);
+        Fact.NO_ADDRESS.addTo(
+                facts, !config.seeds().isEmpty() && currentAddresses().findAny().isEmpty());
+        boolean hasFoundPeer = facts.contains(hasJoined ? Fact.HAS_PEER : Fact.SEED_ANSWERS) || host.isUnreached();
+        Fact.UNREACHABLE.addTo(facts, !host.registered().isEmpty() && hasFoundPeer && !isReached());
+        return new JoinFacts(facts, readyNodes(hasJoined), explain());
+    }
 
     private ReadyNodes readyNodes(boolean hasJoined) {
         List<Address> listed = ready;
@@ -286,8 +291,6 @@ return new JoinFacts(facts, readyNodes(hasJoined), explain());
                         .filter(host::isLive)
                         .isPresent();
     }
-
-    
 
     /**
      * Records the progress of the protocol, as {@link JoinTracker#update} does, and returns whether the node has joined.

@@ -1,11 +1,11 @@
 package io.gossipdiscovery.internal.join;
 
-import java.util.EnumSet;
-import io.gossipdiscovery.internal.join.JoinFacts.Fact;
 import io.gossipdiscovery.internal.config.DefaultSeeds;
+import io.gossipdiscovery.internal.join.JoinFacts.Fact;
 import io.gossipdiscovery.internal.join.SeedAnswer.Kind;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.model.Address;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -69,39 +69,39 @@ final class SeedAnswers {
     }
 
     boolean has(Address seed, Kind kind, long sinceNanos) {
-return since(seed, sinceNanos).filter(it -> it.kind() == kind).isPresent();
-}
+        return since(seed, sinceNanos).filter(it -> it.kind() == kind).isPresent();
+    }
 
-boolean isUnasked(List<Address> ports, long sinceNanos) {
-return ports.stream().anyMatch(it -> since(it, sinceNanos).isEmpty());
-}
+    boolean isUnasked(List<Address> ports, long sinceNanos) {
+        return ports.stream().anyMatch(it -> since(it, sinceNanos).isEmpty());
+    }
 
-/**
- * Returns what the ports of one seed have shown.
- *
- * @param isOfOthers whether a node that rejects this one belongs to another project or user
- * @param sinceNanos earlier answers do not count, except for rejections
- */
-Set<Fact> factsOf(List<Address> ports, boolean isOfOthers, long sinceNanos, long nowNanos) {
-Set<Fact> facts = EnumSet.noneOf(Fact.class);
-Fact.SEED_MAY_ANSWER.addTo(facts, mayRunNode(ports, isOfOthers, sinceNanos));
-Fact.SEED_UNASKED.addTo(facts, !isOfOthers && isUnasked(ports, sinceNanos));
-for (Address port : ports) {
-Fact.SEED_ANSWERS.addTo(facts, has(port, Kind.NODE, sinceNanos));
-rejection(port, nowNanos).filter(any -> !isOfOthers).ifPresent(it -> {
-// Another cluster may share the host of a seed, but not its port.
-boolean isRejected = it.kind() == Kind.REJECTED || ports.size() == 1;
-facts.add(isRejected ? Fact.REJECTED : Fact.MEETS_OTHER_CLUSTER);
-Fact.REJECTED_BY_CLUSTER.addTo(facts, isRejected && it.hasReadyPeer());
-});
-}
-return facts;
-}
+    /**
+     * Returns what the ports of one seed have shown.
+     *
+     * @param isOfOthers whether a node that rejects this one belongs to another project or user
+     * @param sinceNanos earlier answers do not count, except for rejections
+     */
+    Set<Fact> factsOf(List<Address> ports, boolean isOfOthers, long sinceNanos, long nowNanos) {
+        Set<Fact> facts = EnumSet.noneOf(Fact.class);
+        Fact.SEED_MAY_ANSWER.addTo(facts, mayRunNode(ports, isOfOthers, sinceNanos));
+        Fact.SEED_UNASKED.addTo(facts, !isOfOthers && isUnasked(ports, sinceNanos));
+        for (Address port : ports) {
+            Fact.SEED_ANSWERS.addTo(facts, has(port, Kind.NODE, sinceNanos));
+            rejection(port, nowNanos).filter(any -> !isOfOthers).ifPresent(it -> {
+                // Another cluster may share the host of a seed, but not its port.
+                boolean isRejected = it.kind() == Kind.REJECTED || ports.size() == 1;
+                facts.add(isRejected ? Fact.REJECTED : Fact.MEETS_OTHER_CLUSTER);
+                Fact.REJECTED_BY_CLUSTER.addTo(facts, isRejected && it.hasReadyPeer());
+            });
+        }
+        return facts;
+    }
 
-/**
- * Returns whether another node may run at one of the ports of a seed. A machine that refuses its first port is
+    /**
+     * Returns whether another node may run at one of the ports of a seed. A machine that refuses its first port is
      * running and reachable, so silence at a later port only means that the firewall opens no further ones.
- */
+     */
     boolean mayRunNode(List<Address> ports, boolean isOfOthers, long sinceNanos) {
         for (Address port : ports) {
             Kind kind = since(port, sinceNanos).map(SeedAnswer::kind).orElse(Kind.NO_REPLY);

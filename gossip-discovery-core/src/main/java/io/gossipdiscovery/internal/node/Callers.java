@@ -23,6 +23,7 @@ public final class Callers {
     private final MissingServiceTracker missingServices = new MissingServiceTracker();
     private final AnswerTracker answers = new AnswerTracker(this::sweepIn);
     private volatile List<Unresponsive> unresponsive = List.of();
+    private volatile boolean avoidsUnresponsive = true;
 
     Callers(CatalogDriver driver, PortChecker checker, Supplier<ProtocolRuntime> runtime) {
         this.driver = driver;
@@ -72,6 +73,15 @@ public final class Callers {
     /** Returns the object to which load balancers report the start of each call, and each response. */
     public AnswerTracker answers() {
         return answers;
+    }
+
+    /** Returns whether the gRPC channels of this node pass over the instances that do not answer. */
+    public boolean avoidsUnresponsive() {
+        return avoidsUnresponsive;
+    }
+
+    public void setAvoidsUnresponsive(boolean avoids) {
+        avoidsUnresponsive = avoids;
     }
 
     /** Returns the instances that are up, but have long left this application's calls unanswered. */

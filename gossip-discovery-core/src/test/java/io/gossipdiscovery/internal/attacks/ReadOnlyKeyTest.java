@@ -48,7 +48,9 @@ import org.junit.jupiter.api.Test;
 
 /** An attacker has the read-only key, and controls the network. */
 class ReadOnlyKeyTest {
-    private static final String KEY = EncryptionKey.generate();
+    /** Is fixed, because a key that is derived from a random one can have the same id. */
+    private static final String KEY = "A".repeat(43) + "=";
+
     private static final String READ_ONLY = EncryptionKey.readOnlyText(KEY);
     private static final NodeId ATTACKER = Outsider.SELF;
 

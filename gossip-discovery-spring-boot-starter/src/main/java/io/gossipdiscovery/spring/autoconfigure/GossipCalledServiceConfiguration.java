@@ -18,6 +18,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Objects;
 import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -51,9 +52,12 @@ public final class GossipCalledServiceConfiguration {
     @Bean("gossip.answerReporter")
     @Conditional(OnServiceNameCondition.class)
     AnswerReporter gossipAnswerReporter(
-            Environment environment, CallingNode node, GossipDiscoveryProperties properties) {
+            Environment environment,
+            CallingNode node,
+            GossipDiscoveryProperties properties,
+            ObjectProvider<CalledService> called) {
         return new AnswerReporter(
-                serviceOf(environment), node, properties.loadBalancer().avoidUnresponsive());
+                serviceOf(environment), node, properties.loadBalancer().avoidUnresponsive(), called.getIfAvailable());
     }
 
     @Bean("gossip.roundRobinPostProcessor")

@@ -197,12 +197,12 @@ final class Startup {
         }
 
         @Override
-public List<Instance> registered() {
-return List.of(instance);
-}
+        public List<Instance> registered() {
+            return List.of(instance);
+        }
 
-@Override
-public boolean isLive(Address member) {
+        @Override
+        public boolean isLive(Address member) {
             return members().stream()
                     .anyMatch(it -> it.status().isLive() && it.id().address().equals(member));
         }

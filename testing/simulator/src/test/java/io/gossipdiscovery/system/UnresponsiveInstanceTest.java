@@ -132,7 +132,8 @@ class UnresponsiveInstanceTest {
         run.world.cluster.network().isolate(run.instances.get(1).index);
         run.run(RATE, false, 20, any -> End.FAST);
 
-        assertThat(share(run.run(RATE, false, 65, any -> End.FAST), run.program(1))).isCloseTo(1 / 3.0, within(0.02));
+        assertThat(share(run.run(RATE, false, 65, any -> End.FAST), run.program(1)))
+                .isCloseTo(1 / 3.0, within(0.02));
         run.run(RATE, false, 20, any -> End.FAST);
         assertThat(run.caller.list()).doesNotContain(run.program(1));
     }

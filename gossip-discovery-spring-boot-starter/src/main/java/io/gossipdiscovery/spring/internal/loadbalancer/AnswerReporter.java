@@ -28,7 +28,12 @@ public final class AnswerReporter
     private final CallingNode node;
     private final boolean avoidsUnresponsive;
 
-    public AnswerReporter(String service, CallingNode node, boolean avoidsUnresponsive) {
+    /** Is no lifecycle bean of its own, because Spring looks up each of them for every call. */
+    private final @Nullable CalledService called;
+
+    public AnswerReporter(
+            String service, CallingNode node, boolean avoidsUnresponsive, @Nullable CalledService called) {
+        this.called = called;
         this.service = service;
         this.node = node;
         this.avoidsUnresponsive = avoidsUnresponsive;
@@ -56,7 +61,11 @@ public final class AnswerReporter
     }
 
     @Override
-    public void onStart(Request<Object> request) {}
+    public void onStart(Request<Object> request) {
+        if (called != null) {
+            called.called();
+        }
+    }
 
     @Override
     public void onStartRequest(Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
@@ -64,6 +73,9 @@ public final class AnswerReporter
         if (instance != null) {
             long now = System.nanoTime();
             answers().started(CalledService.targetOf(instance), now);
+            if (called != null) {
+                called.found(instance);
+            }
             if (request.getContext() instanceof TimedRequestContext timed) {
                 timed.setRequestStartTime(now); // on the clock that Spring's own statistics use
             }
@@ -76,6 +88,9 @@ public final class AnswerReporter
         ServiceInstance instance = chosen == null ? null : chosen.getServer();
         ServiceAnswers answers = answers();
         if (instance == null) {
+            if (called != null && completion.status() == CompletionContext.Status.DISCARD) {
+                called.foundNothing();
+            }
             return;
         }
         Target target = CalledService.targetOf(instance);
@@ -92,7 +107,11 @@ public final class AnswerReporter
         } else if (ResponseStatus.isMissing(completion.getClientResponse())) {
             answers.failed(target, Failure.TIMEOUT, now);
         } else {
-            answers.answered(target, ResponseStatus.of(completion.getClientResponse()), start, now);
+            int status = ResponseStatus.of(completion.getClientResponse());
+            answers.answered(target, status, start, now);
+            if (called != null) {
+                called.answered(target, status, now);
+            }
         }
     }
 

@@ -17,17 +17,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.loadbalancer.CompletionContext;
-import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
-import org.springframework.cloud.client.loadbalancer.Request;
-import org.springframework.cloud.client.loadbalancer.Response;
 
 /**
  * Tells the node about the calls of Spring's own load balancer to one service. The node then reports a name that has no instance, and checks the ports of lost instances often enough to keep those that
  * still run. Thread-safe.
  */
-public final class CalledService
-        implements LoadBalancerLifecycle<Object, Object, ServiceInstance>, Caller, AopInfrastructureBean {
+public final class CalledService implements Caller, AopInfrastructureBean {
 
     /** How long after a call the service counts as called. */
     private static final long ACTIVE_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -49,8 +44,7 @@ public final class CalledService
         this.node = node;
     }
 
-    @Override
-    public void onStart(Request<Object> request) {
+    void called() {
         calledNanos = System.nanoTime();
         Node running = node.runningNode().orElse(null);
         if (running == null) {
@@ -61,36 +55,26 @@ public final class CalledService
         }
     }
 
-    @Override
-    public void onStartRequest(Request<Object> request, @Nullable Response<ServiceInstance> chosen) {
-        ServiceInstance instance = chosen == null ? null : chosen.getServer();
+    void found(ServiceInstance instance) {
         Node running = node.runningNode().orElse(null);
-        if (instance != null && running != null) {
+        if (running != null) {
             running.callers()
                     .missingServices()
                     .add(service, sourceOf(instance, service, node.catalog()), Instant.now());
         }
     }
 
-    @Override
-    public void onComplete(CompletionContext<Object, ServiceInstance, Object> completion) {
-        Response<ServiceInstance> chosen = completion.getLoadBalancerResponse();
-        ServiceInstance instance = chosen == null ? null : chosen.getServer();
-        Node running = node.runningNode().orElse(null);
-        if (running == null) {
-            return;
-        }
-        if (instance == null && completion.status() == CompletionContext.Status.DISCARD) {
-            running.callers().missingServices().add(service, Found.NOWHERE, Instant.now());
-        } else if (instance != null && completion.status() == CompletionContext.Status.SUCCESS) {
-            // An error response does not keep an unconfirmed instance listed, because it may come from a proxy.
-            Object response = completion.getClientResponse();
-            if (!ResponseStatus.isMissing(response) && ResponseStatus.of(response) < 300) {
-                if (succeededNanos.size() >= MAX_ADDRESSES) {
-                    succeededNanos.clear();
-                }
-                succeededNanos.put(targetOf(instance), System.nanoTime());
+    void foundNothing() {
+        node.runningNode().ifPresent(it -> it.callers().missingServices().add(service, Found.NOWHERE, Instant.now()));
+    }
+
+    void answered(Target instance, int status, long nowNanos) {
+        // An error response does not keep an unconfirmed instance listed, because it may come from a proxy.
+        if (status < 300) {
+            if (succeededNanos.size() >= MAX_ADDRESSES) {
+                succeededNanos.clear();
             }
+            succeededNanos.put(instance, nowNanos);
         }
     }
 

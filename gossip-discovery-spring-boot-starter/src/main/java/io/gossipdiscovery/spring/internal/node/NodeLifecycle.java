@@ -89,12 +89,15 @@ public final class NodeLifecycle implements CallingNode, SmartLifecycle, AutoClo
             NodeStarter starter,
             SeedSource... moreSeeds) {
         AtomicBoolean hasStarted = new AtomicBoolean();
-        return new NodeLifecycle(
+        NodeLifecycle lifecycle = new NodeLifecycle(
                 ConfigMapping.toConfig(properties, inetUtils),
                 properties.shutdown().grace(),
                 properties.join().waitingTime(),
                 first -> starter.start(
                         hasStarted.getAndSet(true) ? current(first, environment, inetUtils) : first, moreSeeds));
+        lifecycle.onStart(it ->
+                it.callers().setAvoidsUnresponsive(properties.loadBalancer().avoidUnresponsive()));
+        return lifecycle;
     }
 
     private static NodeConfig current(NodeConfig first, Environment environment, InetUtilsProperties inetUtils) {
