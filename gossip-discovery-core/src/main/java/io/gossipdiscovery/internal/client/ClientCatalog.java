@@ -172,7 +172,8 @@ public final class ClientCatalog {
             if (!it.isMissing) {
                 it.entry = entry;
                 it.source = update.seed();
-            }
+it.isLost = !isConfirmed;
+}
             if (isConfirmed) {
                 processes.add(entry.node().address());
                 ports.add(Target.of(entry.instance()));
@@ -188,7 +189,8 @@ public final class ClientCatalog {
             // A live node lists all of its instances, and no two programs share a port.
             boolean isReplaced = processes.contains(node.address())
                     || (it.entry.instance().port() != 0 && ports.contains(Target.of(it.entry.instance())));
-            boolean hasLeft = !it.isDoubted() && !lost.contains(node);
+            it.isLost |= lost.contains(node);
+boolean hasLeft = !it.isLost;
             boolean isKnown = isTrusted() || it.source.equals(update.seed());
             it.isMissing = true;
             return isReplaced

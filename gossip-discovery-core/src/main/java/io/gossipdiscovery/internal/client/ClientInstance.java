@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.client;
 
+import io.gossipdiscovery.internal.catalog.UnconfirmedInstances;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.internal.catalog.AnswerTracker;
@@ -17,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientInstance {
 
-    /** How long an instance that no seed lists stays a last resort. */
-    private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(90);
+    /** How long an instance that no seed lists stays a last resort, unless its port has accepted every check. */
+private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(90);
 
     /** The time between two checks of the port. */
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -35,7 +36,11 @@ final class ClientInstance {
     /** Whether the seed that the client follows lacks the instance. */
     boolean isMissing;
 
-    private @Nullable Result port;
+    /** Whether a seed has lost contact with the node, as opposed to having seen the instance leave. */
+boolean isLost;
+
+private @Nullable Result port;
+private boolean wasSilent;
     private long checkedNanos;
     private @Nullable Long downNanos;
 
@@ -62,6 +67,7 @@ final class ClientInstance {
 
     void checked(Result result, long nowNanos) {
         port = result;
+wasSilent |= result == Result.NO_REPLY;
         checkedNanos = nowNanos;
     }
 
@@ -73,7 +79,8 @@ final class ClientInstance {
     Optional<CatalogEntry> decide(boolean isTrusted, AnswerTracker calls, long nowNanos) {
         if (!isDoubted()) {
             port = null;
-            downNanos = null;
+wasSilent = false;
+downNanos = null;
             return Optional.of(entry);
         }
         if (port == Result.REFUSED) {
@@ -84,13 +91,16 @@ final class ClientInstance {
         boolean isServing = answers.filter(it -> it.isServing(target, nowNanos)).isPresent();
         boolean isFailing = port == Result.NO_REPLY
                 || answers.filter(it -> it.isFailing(target, nowNanos)).isPresent();
-        if (isServing || (!isTrusted && !isFailing)) {
+        // A port that comes back without its node may be another program.
+boolean mayBeOther = isTrusted && isMissing && wasSilent;
+if ((isServing && !mayBeOther) || (!isTrusted && !isFailing)) {
             downNanos = null;
             // Any other status stays, because a fault of discovery lifts no restriction.
             return Optional.of(entry.isUp() ? as(InstanceState.UP) : entry);
         }
         downNanos = downNanos == null ? nowNanos : downNanos;
-        if (isMissing && nowNanos - downNanos >= EXPIRY_NANOS) {
+        long expiryNanos = port == Result.ACCEPTED && !wasSilent ? UnconfirmedInstances.EXPIRY.toNanos() : EXPIRY_NANOS;
+if (isMissing && nowNanos - downNanos >= expiryNanos) {
             return Optional.empty();
         }
         // A port that refuses the seed may still be open for this client.

@@ -217,7 +217,8 @@ public final class SeedPoller {
         private final Set<String> silentHosts = new HashSet<>();
         private Duration pause = RETRY_PAUSE;
         private String keyProblem = "";
-        private boolean hasAnswer;
+        private @Nullable Address followed;
+private boolean hasAnswer;
         private boolean isRejected;
         private boolean isOver;
 
@@ -238,9 +239,11 @@ public final class SeedPoller {
             join.resolved();
             Collections.shuffle(groups); // spreads the clients over the seeds
             SeedWalk.run(List.of(), groups.stream().flatMap(List::stream).toList(), this::ask, this::isEnough);
-            if (!hasAnswer) {
-                noSeedAnswered();
-            }
+            if (followed != null) {
+publish(followed);
+} else if (!hasAnswer) {
+noSeedAnswered();
+}
         }
 
         private boolean isEnough(Address seed, SeedAnswer answer) {
@@ -270,16 +273,24 @@ public final class SeedPoller {
             hasAnswer = true;
             pause = update.pause();
             if (copy.apply(update, now)) {
-                Catalog before = status.catalog;
-                String problem = copy.problem().orElse(null);
-                status = new Status(copy.catalog(), seed, problem == null ? now : status.currentNanos, problem);
-                isOver = copy.isTrusted();
-                if (status.catalog != before) {
-                    watchers.changed();
-                }
-                join.update(false, true, List.of());
-            }
-        }
+followed = seed;
+isOver = copy.isTrusted();
+// The lookups that wait for the first list must not get that of a lonely seed while a better one may answer.
+if (isOver || status.seed != null) {
+publish(seed);
+}
+}
+}
+
+private void publish(Address seed) {
+Catalog before = status.catalog;
+String problem = copy.problem().orElse(null);
+status = new Status(copy.catalog(), seed, problem == null ? System.nanoTime() : status.currentNanos, problem);
+if (status.catalog != before) {
+watchers.changed();
+}
+join.update(false, true, List.of());
+}
 
         private void readKeys() {
             keysReadNanos = System.nanoTime();

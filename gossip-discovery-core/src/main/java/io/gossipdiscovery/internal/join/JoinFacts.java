@@ -21,8 +21,8 @@ public record JoinFacts(Set<Fact> facts, ReadyNodes readyNodes, List<String> tri
         SERVES,
         /** The node is one of its own seeds, or has no configured seeds, so it is expected to start a cluster. */
         IS_SEED,
-        /** A name has had no address for some time. It may list only ready instances, and so this one later. */
-        EMPTY_NAME,
+        /** All seeds are names that have had no address for some time. They may list only ready instances. */
+EMPTY_NAMES,
         /** Seeds are configured, but none of them has an address. */
         NO_ADDRESS,
         /** A seed may still let the node join. One that refuses connections is evidently not running. */

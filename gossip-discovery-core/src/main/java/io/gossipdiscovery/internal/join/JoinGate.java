@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.join;
 
-import static io.gossipdiscovery.internal.join.JoinFacts.Fact.EMPTY_NAME;
+import static io.gossipdiscovery.internal.join.JoinFacts.Fact.EMPTY_NAMES;
 import static io.gossipdiscovery.internal.join.JoinFacts.Fact.HAS_READY_PEER;
 import static io.gossipdiscovery.internal.join.JoinFacts.Fact.IS_SEED;
 import static io.gossipdiscovery.internal.join.JoinFacts.Fact.JOINED;
@@ -97,7 +97,7 @@ public record JoinGate(
         if (isAlone ? facts.is(REJECTED) : facts.is(REJECTED_BY_CLUSTER) && !facts.is(HAS_READY_PEER)) {
             return Optional.of(Reason.REJECTED);
         }
-        boolean mayBeFirst = mayStartAlone || facts.is(IS_SEED) || facts.is(EMPTY_NAME);
+        boolean mayBeFirst = mayStartAlone || facts.is(IS_SEED) || facts.is(EMPTY_NAMES);
         if (isAlone && !mayBeFirst && (facts.is(SERVES) || facts.is(MEETS_OTHER_CLUSTER))) {
             // A required join ends at its time limit.
             return Optional.of(

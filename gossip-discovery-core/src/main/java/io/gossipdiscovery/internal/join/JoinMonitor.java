@@ -49,7 +49,10 @@ public final class JoinMonitor {
     /** The number of seeds in one walk. Those that have not been asked for the longest time come first. */
     private static final int MAX_SEEDS_PER_WALK = 16;
 
-    /** The member whose join is monitored, and its I/O. The defaults describe a client, which asks the seeds itself. */
+    /** How often a node without a ready peer asks a load balancer in one walk. Only some targets may reject the node. */
+private static final int BALANCER_REQUESTS = 8;
+
+/** The member whose join is monitored, and its I/O. The defaults describe a client, which asks the seeds itself. */
     public interface Host {
 
         /** Returns the members that the application sees, this node first. */
@@ -112,7 +115,7 @@ public final class JoinMonitor {
     /** The decisions of a start use no answer from before this time. */
     private volatile long freshNanos;
 
-    /** When all names last had addresses. */
+    /** When a seed last had an address. */
     private volatile long resolvedNanos;
 
     private volatile boolean hasMetItself;
@@ -225,7 +228,7 @@ public final class JoinMonitor {
                 !areConfigured
                         || hasMetItself
                         || self().filter(seeds.addresses()::contains).isPresent());
-        Fact.EMPTY_NAME.addTo(facts, hasEmptyName() && clock.getAsLong() - resolvedNanos >= SeedAnswers.CURRENT_NANOS);
+        Fact.EMPTY_NAMES.addTo(facts, hasOnlyEmptyNames());
         Fact.NO_ADDRESS.addTo(
                 facts, !config.seeds().isEmpty() && currentAddresses().findAny().isEmpty());
         boolean hasFoundPeer = facts.contains(hasJoined ? Fact.HAS_PEER : Fact.SEED_ANSWERS) || host.isUnreached();
@@ -271,9 +274,11 @@ public final class JoinMonitor {
         return seeds.answers().stream().flatMap(it -> it.current().stream());
     }
 
-    private boolean hasEmptyName() {
-        return seeds.answers().stream().anyMatch(it -> it.current().isEmpty() && !it.isUnreadable());
-    }
+    /** One failed lookup must not end a wait. */
+private boolean hasOnlyEmptyNames() {
+return seeds.answers().stream().allMatch(it -> it.current().isEmpty() && !it.isUnreadable())
+&& clock.getAsLong() - resolvedNanos >= SeedAnswers.CURRENT_NANOS;
+}
 
     /** Returns the ports of each seed at which no peer runs. */
     private List<List<Address>> missingSeeds() {
@@ -312,9 +317,7 @@ public final class JoinMonitor {
 
     /** Records the answer of an address. */
     public void answered(Address seed, SeedAnswer answer) {
-        if (answer.kind() == Kind.SELF || answer.kind() == Kind.FORWARDED_TO_SELF) {
-            hasMetItself = true;
-        }
+        
         answers.record(seed, answer, clock.getAsLong());
         changed();
     }
@@ -329,7 +332,7 @@ public final class JoinMonitor {
 
     /** Records that the seeds have been looked up. */
     public void resolved() {
-        if (seeds.answers().stream().noneMatch(it -> it.current().isEmpty())) {
+        if (currentAddresses().findAny().isPresent()) {
             resolvedNanos = clock.getAsLong();
         }
         answers.retain(Set.copyOf(Stream.concat(seeds.addresses().stream(), readyAddresses().stream())
@@ -392,14 +395,28 @@ public final class JoinMonitor {
         SeedWalk.run(
                 List.of(),
                 addresses,
-                it -> host.isOwn(it) ? SeedAnswer.of(Kind.SELF, "it is this node") : host.ask(it),
+                this::ask,
                 (seed, answer) -> {
                     answered(seed, answer);
                     return Thread.currentThread().isInterrupted();
                 });
     }
 
-    private void lookUpReadySeeds() {
+    private SeedAnswer ask(Address seed) {
+SeedAnswer answer = host.isOwn(seed) ? SeedAnswer.of(Kind.SELF, "it is this node") : host.ask(seed);
+for (int asked = 1; ; asked++) {
+if (answer.kind() == Kind.SELF || answer.kind() == Kind.FORWARDED_TO_SELF) {
+hasMetItself = true;
+}
+boolean isForwarded = answer.kind() == Kind.FORWARDED_TO_SELF || (answer.kind() == Kind.NODE && !seed.equals(answer.node()));
+if (!isForwarded || asked == BALANCER_REQUESTS || hasReadyPeer()) {
+return answer;
+}
+answer = host.ask(seed);
+}
+}
+
+private void lookUpReadySeeds() {
         // One at a time and without a time limit, because a slow answer must not hide a ready node.
         ready = readySeeds.stream()
                 .flatMap(it -> host.lookUp(it).stream())

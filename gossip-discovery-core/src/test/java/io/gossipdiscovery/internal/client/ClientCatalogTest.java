@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.client;
 
+import io.gossipdiscovery.internal.catalog.UnconfirmedInstances;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
@@ -86,7 +87,7 @@ class ClientCatalogTest {
         assertThat(called()).containsExactlyInAnyOrder(2, 3, 9);
 
         assertThat(answer(new Seed(RESTARTED.id, true, true), 2, 9)).isTrue();
-        assertThat(called()).containsExactlyInAnyOrder(2, 9);
+assertThat(listed()).containsExactlyInAnyOrder(2, 9);
     }
 
     @Test
@@ -167,13 +168,30 @@ class ClientCatalogTest {
         answer(OLD, 1);
         assertThat(listed()).containsExactlyInAnyOrder(expected);
 
-        nowNanos += TimeUnit.SECONDS.toNanos(90);
+        nowNanos += UnconfirmedInstances.EXPIRY.toNanos();
         answer(OLD, 1);
         assertThat(listed()).containsExactly(1);
     }
 
     @Test
-    void anInstanceThatAYoungSeedLacksGoesIfItsAddressHasANewProcess() {
+void aPortThatComesBackWithoutItsNodeDoesNotKeepTheInstanceListed() {
+answer(OLD, 1, 2);
+ports.put(2, Result.NO_REPLY);
+lost.add(node(2, 1));
+answer(OLD, 1);
+ports.clear();
+
+for (int second = 0; second < 90; second++) {
+nowNanos += TimeUnit.SECONDS.toNanos(1);
+calls.of("even").answered(target(2), 404, nowNanos, nowNanos);
+answer(OLD, 1);
+}
+
+assertThat(listed()).containsExactly(1);
+}
+
+@Test
+void anInstanceThatAYoungSeedLacksGoesIfItsAddressHasANewProcess() {
         answer(OLD, 2, 3, 5);
         client.noSeedAnswered();
         // Another service has the port of 2, and another node the gossip port of 3.

@@ -28,8 +28,8 @@ class JoinGateTest {
         "the first seed whose peers refuse, NOT_CONFIGURED, IS_SEED, 0,",
         "a seed beside silent ones, NOT_CONFIGURED, IS_SEED SEED_MAY_ANSWER, 29, NOT_JOINED",
         "a seed beside silent ones for too long, NOT_CONFIGURED, IS_SEED SEED_MAY_ANSWER, 30,",
-        "seeds that are not in DNS yet, NOT_CONFIGURED, EMPTY_NAME NO_ADDRESS, 29, NOT_JOINED",
-        "a name that lists only ready instances, NOT_CONFIGURED, EMPTY_NAME NO_ADDRESS, 30,",
+        "seeds that are not in DNS yet, NOT_CONFIGURED, EMPTY_NAMES NO_ADDRESS, 29, NOT_JOINED",
+        "a name that lists only ready instances, NOT_CONFIGURED, EMPTY_NAMES NO_ADDRESS, 30,",
         "seeds that refuse, NOT_CONFIGURED, , 86400, NO_SEED",
         "silent seeds, NOT_CONFIGURED, SEED_MAY_ANSWER, 86400, NO_SEED",
         "a missing seeds file, NOT_CONFIGURED, NO_ADDRESS, 86400, NO_SEED",
@@ -107,7 +107,7 @@ class JoinGateTest {
         boolean isAlone = !facts.is(Fact.JOINED);
         boolean isLate = time.compareTo(gate.timeout()) >= 0;
         boolean hasPlatform = facts.readyNodes() != ReadyNodes.NOT_CONFIGURED;
-        boolean mayBeFirst = facts.is(Fact.IS_SEED) || facts.is(Fact.EMPTY_NAME) || gate.mayStartAlone();
+        boolean mayBeFirst = facts.is(Fact.IS_SEED) || facts.is(Fact.EMPTY_NAMES) || gate.mayStartAlone();
         boolean hasEvidence =
                 facts.is(Fact.REJECTED) || facts.is(Fact.REJECTED_BY_CLUSTER) || facts.is(Fact.UNREACHABLE);
 

@@ -65,7 +65,7 @@ class StartOrderTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"ADDRESSES", "HOSTS", "NAME", "READY_SEEDS"})
+    @EnumSource(names = {"ADDRESSES", "HOSTS", "LOAD_BALANCER", "NAME", "READY_SEEDS"})
     void aSeedAndANewInstanceWithTheSameWrongKeyStallBesideARunningCluster(Form form) {
         for (long seed : seeds()) {
             Startup run = new Startup(form, seed, Set.of(1, 5));

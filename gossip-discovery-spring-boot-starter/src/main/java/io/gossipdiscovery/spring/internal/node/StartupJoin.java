@@ -215,7 +215,7 @@ public final class StartupJoin implements ApplicationRunner, Ordered, AopInfrast
                         + waive;
             case ASKING -> "it waits for the first answers of DNS and of its seeds.";
             case NO_SEED ->
-                "no seed has let it join, and it is no seed itself. Start a seed, or correct gossip.discovery.seeds and gossip.discovery.cluster. To become ready without a seed, set gossip.discovery.join.start-alone to true.";
+                "no seed has let it join, and it is no seed itself. Start a seed, or correct gossip.discovery.seeds and gossip.discovery.cluster. A load balancer must lead a seed to itself before that seed is ready. To become ready without a seed, set gossip.discovery.join.start-alone to true.";
             case UNREACHABLE ->
                 "the other nodes cannot reach it at %s. Behind NAT, set gossip.discovery.advertise.address and port. Otherwise, open that port for UDP and TCP. %s"
                         .formatted(self.orElse(null), waive);

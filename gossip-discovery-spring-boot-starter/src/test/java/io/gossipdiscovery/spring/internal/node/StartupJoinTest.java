@@ -126,8 +126,17 @@ class StartupJoinTest {
         assertThat(seenByRunner.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).hasSize(1);
     }
 
-    @Test
-    void aJobThatIsRejectedContinuesAfterTheTimeout(CapturedOutput output) {
+    /** The bean with the further seeds stands for a name that has been retired. */
+@Test
+void aNameWithoutAddressesBesideASeedThatIsDownDoesNotEndTheWait(CapturedOutput output) {
+CompletableFuture<ConfigurableApplicationContext> run = run("seeds=127.0.0.1:1");
+
+await().atMost(LIMIT).until(() -> output.getAll().contains("it is no seed itself"));
+assertThat(run).isNotDone();
+}
+
+@Test
+void aJobThatIsRejectedContinuesAfterTheTimeout(CapturedOutput output) {
         seeds.set(List.of(startStock("gossip.discovery.security.key=" + KEY)));
         type = WebApplicationType.NONE;
 
