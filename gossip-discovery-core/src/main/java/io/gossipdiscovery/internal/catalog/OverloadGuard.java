@@ -30,6 +30,10 @@ final class OverloadGuard {
     private @Nullable Long passedOverNanos;
     private @Nullable Long timedOutNanos;
     private @Nullable Long firstLateNanos;
+    /** When a request was last turned away while no instance was passed over, and how many were since. */
+    private @Nullable Long usuallyTurnedAwayNanos;
+
+    private int turnedAway;
     private boolean hasQueue;
     private double usualNanos;
     private int samples;
@@ -55,6 +59,18 @@ final class OverloadGuard {
     /** Records that several calls in a row have timed out at an instance that is not passed over. */
     void timedOut(long nowNanos) {
         if (isWithin(passedOverNanos, RAISED_NANOS, nowNanos)) {
+            timedOutNanos = nowNanos;
+        }
+    }
+
+    /** Records that a remaining instance has answered 429 or 503, which is how one with a limiter shows its overload. */
+    void turnedAway(long nowNanos) {
+        if (!isWithin(passedOverNanos, RAISED_NANOS, nowNanos)) {
+            usuallyTurnedAwayNanos = nowNanos;
+            turnedAway = 0;
+        } else if (!isWithin(usuallyTurnedAwayNanos, PAUSE_NANOS, nowNanos)
+                && ++turnedAway == ServiceAnswers.OVERLOAD_TIMEOUTS) {
+            turnedAway = 0;
             timedOutNanos = nowNanos;
         }
     }

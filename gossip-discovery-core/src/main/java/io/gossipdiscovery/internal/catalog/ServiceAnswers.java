@@ -116,6 +116,10 @@ public final class ServiceAnswers {
     public synchronized void answered(Target instance, int status, long startNanos, long nowNanos) {
         answers += status < 500 ? 1 : 0;
         guard.answered(nowNanos - startNanos, nowNanos);
+        if ((status == 429 || status == 503)
+                && !(silences.containsKey(instance) && silences.get(instance).wasUnresponsive)) {
+            guard.turnedAway(nowNanos);
+        }
         if (status < 502 || status > 504) {
             silences.remove(instance);
             servedNanos.put(instance, nowNanos);

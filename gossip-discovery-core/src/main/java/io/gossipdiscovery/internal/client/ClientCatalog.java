@@ -172,8 +172,8 @@ public final class ClientCatalog {
             if (!it.isMissing) {
                 it.entry = entry;
                 it.source = update.seed();
-it.isLost = !isConfirmed;
-}
+                it.isLost = !isConfirmed;
+            }
             if (isConfirmed) {
                 processes.add(entry.node().address());
                 ports.add(Target.of(entry.instance()));
@@ -190,7 +190,7 @@ it.isLost = !isConfirmed;
             boolean isReplaced = processes.contains(node.address())
                     || (it.entry.instance().port() != 0 && ports.contains(Target.of(it.entry.instance())));
             it.isLost |= lost.contains(node);
-boolean hasLeft = !it.isLost;
+            boolean hasLeft = !it.isLost;
             boolean isKnown = isTrusted() || it.source.equals(update.seed());
             it.isMissing = true;
             return isReplaced
@@ -203,7 +203,7 @@ boolean hasLeft = !it.isLost;
 
     private void checkPorts(long nowNanos) {
         List<ClientInstance> due = instances.values().stream()
-                .filter(it -> it.needsCheck(nowNanos))
+                .filter(it -> it.needsCheck(calls, nowNanos))
                 .sorted(Comparator.comparingLong(it -> -it.checkAgeNanos(nowNanos)))
                 .limit(MAX_CHECKS)
                 .toList();

@@ -1,11 +1,10 @@
 package io.gossipdiscovery.internal.client;
 
-import io.gossipdiscovery.internal.catalog.UnconfirmedInstances;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.internal.catalog.AnswerTracker;
-import io.gossipdiscovery.internal.catalog.ServiceAnswers;
 import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.catalog.UnconfirmedInstances;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.NodeId;
 import java.util.Optional;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class ClientInstance {
 
     /** How long an instance that no seed lists stays a last resort, unless its port has accepted every check. */
-private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(90);
+    private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(90);
 
     /** The time between two checks of the port. */
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -37,10 +36,10 @@ private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(90);
     boolean isMissing;
 
     /** Whether a seed has lost contact with the node, as opposed to having seen the instance leave. */
-boolean isLost;
+    boolean isLost;
 
-private @Nullable Result port;
-private boolean wasSilent;
+    private @Nullable Result port;
+    private boolean wasSilent;
     private long checkedNanos;
     private @Nullable Long downNanos;
 
@@ -53,11 +52,21 @@ private boolean wasSilent;
         return isMissing || entry.state().mayHaveStopped();
     }
 
-    boolean needsCheck(long nowNanos) {
+    /** A refusal is final, because whatever opens the port later is another process. */
+    boolean needsCheck(AnswerTracker calls, long nowNanos) {
         return isDoubted()
                 && entry.isUp()
                 && entry.instance().canBeProbed()
-                && (port == null || nowNanos - checkedNanos >= CHECK_NANOS);
+                && port != Result.REFUSED
+                && (port == null
+                        || nowNanos - checkedNanos >= CHECK_NANOS
+                        || (port == Result.ACCEPTED && failsCalls(calls, nowNanos)));
+    }
+
+    private boolean failsCalls(AnswerTracker calls, long nowNanos) {
+        return calls.find(entry.instance().service())
+                .filter(it -> it.isFailing(Target.of(entry.instance()), nowNanos))
+                .isPresent();
     }
 
     /** Returns the time since the last check, which is the longest possible if there was none. */
@@ -67,7 +76,7 @@ private boolean wasSilent;
 
     void checked(Result result, long nowNanos) {
         port = result;
-wasSilent |= result == Result.NO_REPLY;
+        wasSilent |= result == Result.NO_REPLY;
         checkedNanos = nowNanos;
     }
 
@@ -79,28 +88,27 @@ wasSilent |= result == Result.NO_REPLY;
     Optional<CatalogEntry> decide(boolean isTrusted, AnswerTracker calls, long nowNanos) {
         if (!isDoubted()) {
             port = null;
-wasSilent = false;
-downNanos = null;
+            wasSilent = false;
+            downNanos = null;
             return Optional.of(entry);
         }
         if (port == Result.REFUSED) {
             return isMissing ? Optional.empty() : Optional.of(as(InstanceState.REFUSING_CONNECTIONS));
         }
-        Target target = Target.of(entry.instance());
-        Optional<ServiceAnswers> answers = calls.find(entry.instance().service());
-        boolean isServing = answers.filter(it -> it.isServing(target, nowNanos)).isPresent();
-        boolean isFailing = port == Result.NO_REPLY
-                || answers.filter(it -> it.isFailing(target, nowNanos)).isPresent();
+        boolean isServing = calls.find(entry.instance().service())
+                .filter(it -> it.isServing(Target.of(entry.instance()), nowNanos))
+                .isPresent();
+        boolean isFailing = port == Result.NO_REPLY || failsCalls(calls, nowNanos);
         // A port that comes back without its node may be another program.
-boolean mayBeOther = isTrusted && isMissing && wasSilent;
-if ((isServing && !mayBeOther) || (!isTrusted && !isFailing)) {
+        boolean mayBeOther = isTrusted && isMissing && wasSilent;
+        if ((isServing && !mayBeOther) || (!isTrusted && !isFailing)) {
             downNanos = null;
             // Any other status stays, because a fault of discovery lifts no restriction.
             return Optional.of(entry.isUp() ? as(InstanceState.UP) : entry);
         }
         downNanos = downNanos == null ? nowNanos : downNanos;
         long expiryNanos = port == Result.ACCEPTED && !wasSilent ? UnconfirmedInstances.EXPIRY.toNanos() : EXPIRY_NANOS;
-if (isMissing && nowNanos - downNanos >= expiryNanos) {
+        if (isMissing && nowNanos - downNanos >= expiryNanos) {
             return Optional.empty();
         }
         // A port that refuses the seed may still be open for this client.

@@ -218,7 +218,7 @@ public final class SeedPoller {
         private Duration pause = RETRY_PAUSE;
         private String keyProblem = "";
         private @Nullable Address followed;
-private boolean hasAnswer;
+        private boolean hasAnswer;
         private boolean isRejected;
         private boolean isOver;
 
@@ -240,10 +240,10 @@ private boolean hasAnswer;
             Collections.shuffle(groups); // spreads the clients over the seeds
             SeedWalk.run(List.of(), groups.stream().flatMap(List::stream).toList(), this::ask, this::isEnough);
             if (followed != null) {
-publish(followed);
-} else if (!hasAnswer) {
-noSeedAnswered();
-}
+                publish(followed);
+            } else if (!hasAnswer) {
+                noSeedAnswered();
+            }
         }
 
         private boolean isEnough(Address seed, SeedAnswer answer) {
@@ -273,24 +273,26 @@ noSeedAnswered();
             hasAnswer = true;
             pause = update.pause();
             if (copy.apply(update, now)) {
-followed = seed;
-isOver = copy.isTrusted();
-// The lookups that wait for the first list must not get that of a lonely seed while a better one may answer.
-if (isOver || status.seed != null) {
-publish(seed);
-}
-}
-}
+                followed = seed;
+                isOver = copy.isTrusted();
+                // The lookups that wait for the first list must not get that of a lonely seed while a better one may
+                // answer.
+                if (isOver || status.seed != null) {
+                    publish(seed);
+                }
+            }
+        }
 
-private void publish(Address seed) {
-Catalog before = status.catalog;
-String problem = copy.problem().orElse(null);
-status = new Status(copy.catalog(), seed, problem == null ? System.nanoTime() : status.currentNanos, problem);
-if (status.catalog != before) {
-watchers.changed();
-}
-join.update(false, true, List.of());
-}
+        private void publish(Address seed) {
+            Catalog before = status.catalog;
+            String problem = copy.problem().orElse(null);
+            status = new Status(
+                    copy.catalog(), seed, problem == null ? System.nanoTime() : status.currentNanos, problem);
+            if (status.catalog != before) {
+                watchers.changed();
+            }
+            join.update(false, true, List.of());
+        }
 
         private void readKeys() {
             keysReadNanos = System.nanoTime();

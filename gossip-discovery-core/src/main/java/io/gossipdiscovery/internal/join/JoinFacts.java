@@ -22,7 +22,7 @@ public record JoinFacts(Set<Fact> facts, ReadyNodes readyNodes, List<String> tri
         /** The node is one of its own seeds, or has no configured seeds, so it is expected to start a cluster. */
         IS_SEED,
         /** All seeds are names that have had no address for some time. They may list only ready instances. */
-EMPTY_NAMES,
+        EMPTY_NAMES,
         /** Seeds are configured, but none of them has an address. */
         NO_ADDRESS,
         /** A seed may still let the node join. One that refuses connections is evidently not running. */
@@ -31,7 +31,10 @@ EMPTY_NAMES,
         SEED_UNASKED,
         /** Another node of the cluster answers at the address of a seed, and can be reached from here. */
         SEED_ANSWERS,
-        /** A seed rejects the key or the wire version, or a seed with a port has another cluster name. */
+        /**
+         * A seed rejects the key or the wire version. Or it has another cluster name, and either has a port or belongs
+         * to a cluster that looks for a member at this node's address.
+         */
         REJECTED,
         /** A seed that rejects the node has a ready peer, so a cluster runs without this node. */
         REJECTED_BY_CLUSTER,

@@ -50,9 +50,9 @@ public final class JoinMonitor {
     private static final int MAX_SEEDS_PER_WALK = 16;
 
     /** How often a node without a ready peer asks a load balancer in one walk. Only some targets may reject the node. */
-private static final int BALANCER_REQUESTS = 8;
+    private static final int BALANCER_REQUESTS = 8;
 
-/** The member whose join is monitored, and its I/O. The defaults describe a client, which asks the seeds itself. */
+    /** The member whose join is monitored, and its I/O. The defaults describe a client, which asks the seeds itself. */
     public interface Host {
 
         /** Returns the members that the application sees, this node first. */
@@ -70,6 +70,11 @@ private static final int BALANCER_REQUESTS = 8;
 
         /** Returns whether the probes of other members do not arrive. */
         default boolean isUnreached() {
+            return false;
+        }
+
+        /** Returns whether a node with another cluster name has lately sent packets to this one. */
+        default boolean isSoughtByOtherCluster() {
             return false;
         }
 
@@ -219,6 +224,8 @@ private static final int BALANCER_REQUESTS = 8;
             facts.removeAll(Set.of(Fact.SEED_MAY_ANSWER, Fact.SEED_UNASKED));
         }
         Fact.SEED_MAY_ANSWER.addTo(facts, !hasJoined && (host == CLIENT ? areConfigured : hasPeer() || isPending));
+        // A cluster that merely runs beside ours has no reason to contact this node.
+        Fact.REJECTED.addTo(facts, facts.contains(Fact.MEETS_OTHER_CLUSTER) && host.isSoughtByOtherCluster());
         Fact.JOINED.addTo(facts, hasJoined);
         Fact.HAS_PEER.addTo(facts, hasPeer());
         Fact.HAS_READY_PEER.addTo(facts, hasReadyPeer());
@@ -275,10 +282,10 @@ private static final int BALANCER_REQUESTS = 8;
     }
 
     /** One failed lookup must not end a wait. */
-private boolean hasOnlyEmptyNames() {
-return seeds.answers().stream().allMatch(it -> it.current().isEmpty() && !it.isUnreadable())
-&& clock.getAsLong() - resolvedNanos >= SeedAnswers.CURRENT_NANOS;
-}
+    private boolean hasOnlyEmptyNames() {
+        return seeds.answers().stream().allMatch(it -> it.current().isEmpty() && !it.isUnreadable())
+                && clock.getAsLong() - resolvedNanos >= SeedAnswers.CURRENT_NANOS;
+    }
 
     /** Returns the ports of each seed at which no peer runs. */
     private List<List<Address>> missingSeeds() {
@@ -317,7 +324,7 @@ return seeds.answers().stream().allMatch(it -> it.current().isEmpty() && !it.isU
 
     /** Records the answer of an address. */
     public void answered(Address seed, SeedAnswer answer) {
-        
+
         answers.record(seed, answer, clock.getAsLong());
         changed();
     }
@@ -392,31 +399,28 @@ return seeds.answers().stream().allMatch(it -> it.current().isEmpty() && !it.isU
                 .limit(MAX_SEEDS_PER_WALK)
                 .flatMap(List::stream)
                 .toList();
-        SeedWalk.run(
-                List.of(),
-                addresses,
-                this::ask,
-                (seed, answer) -> {
-                    answered(seed, answer);
-                    return Thread.currentThread().isInterrupted();
-                });
+        SeedWalk.run(List.of(), addresses, this::ask, (seed, answer) -> {
+            answered(seed, answer);
+            return Thread.currentThread().isInterrupted();
+        });
     }
 
     private SeedAnswer ask(Address seed) {
-SeedAnswer answer = host.isOwn(seed) ? SeedAnswer.of(Kind.SELF, "it is this node") : host.ask(seed);
-for (int asked = 1; ; asked++) {
-if (answer.kind() == Kind.SELF || answer.kind() == Kind.FORWARDED_TO_SELF) {
-hasMetItself = true;
-}
-boolean isForwarded = answer.kind() == Kind.FORWARDED_TO_SELF || (answer.kind() == Kind.NODE && !seed.equals(answer.node()));
-if (!isForwarded || asked == BALANCER_REQUESTS || hasReadyPeer()) {
-return answer;
-}
-answer = host.ask(seed);
-}
-}
+        SeedAnswer answer = host.isOwn(seed) ? SeedAnswer.of(Kind.SELF, "it is this node") : host.ask(seed);
+        for (int asked = 1; ; asked++) {
+            if (answer.kind() == Kind.SELF || answer.kind() == Kind.FORWARDED_TO_SELF) {
+                hasMetItself = true;
+            }
+            boolean isForwarded = answer.kind() == Kind.FORWARDED_TO_SELF
+                    || (answer.kind() == Kind.NODE && !seed.equals(answer.node()));
+            if (!isForwarded || asked == BALANCER_REQUESTS || hasReadyPeer()) {
+                return answer;
+            }
+            answer = host.ask(seed);
+        }
+    }
 
-private void lookUpReadySeeds() {
+    private void lookUpReadySeeds() {
         // One at a time and without a time limit, because a slow answer must not hide a ready node.
         ready = readySeeds.stream()
                 .flatMap(it -> host.lookUp(it).stream())

@@ -107,8 +107,7 @@ final class SeedAnswers {
             Kind kind = since(port, sinceNanos).map(SeedAnswer::kind).orElse(Kind.NO_REPLY);
             boolean isRuledOut = kind == Kind.REFUSED
                     || kind == Kind.SELF
-                    || kind == Kind.OTHER_CLUSTER
-                    || (kind == Kind.REJECTED && isOfOthers);
+                    || (isOfOthers && (kind == Kind.REJECTED || kind == Kind.OTHER_CLUSTER));
             if (!isRuledOut) {
                 return kind != Kind.NO_CONNECTION || port.equals(ports.get(0));
             }

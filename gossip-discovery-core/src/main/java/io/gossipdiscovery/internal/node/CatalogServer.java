@@ -35,8 +35,8 @@ public final class CatalogServer {
 
     private @Nullable Catalog divided;
     private List<Bucket> buckets = List.of();
-private List<Member> scanned = List.of();
-private List<NodeId> dead = List.of();
+    private List<Member> scanned = List.of();
+    private List<NodeId> dead = List.of();
 
     /** The services with an instance that may have stopped. */
     private List<String> doubtful = List.of();
@@ -68,10 +68,13 @@ private List<NodeId> dead = List.of();
                 Math.min(Math.max(lastTurnNanos - nowNanos, MIN_PAUSE_NANOS), CatalogUpdate.MAX_PAUSE.toNanos());
         boolean hasPeer = hasJoined && members.stream().skip(1).anyMatch(it -> it.status() == MemberStatus.ALIVE);
         if (members != scanned && !changed.isEmpty()) {
-scanned = members;
-dead = members.stream().filter(it -> it.status() == MemberStatus.DEAD).map(Member::id).toList();
-}
-List<NodeId> lost = changed.isEmpty() ? List.of() : dead;
+            scanned = members;
+            dead = members.stream()
+                    .filter(it -> it.status() == MemberStatus.DEAD)
+                    .map(Member::id)
+                    .toList();
+        }
+        List<NodeId> lost = changed.isEmpty() ? List.of() : dead;
         byte[] answer = request.encodeResponse(
                 new CatalogUpdate(members.get(0).id(), hasPeer, isNew, Duration.ofNanos(pauseNanos), changed, lost));
         lastTurnNanos = nowNanos + pauseNanos + (long) (ReadOnlyClientCipher.costNanos(answer.length) / SHARE);

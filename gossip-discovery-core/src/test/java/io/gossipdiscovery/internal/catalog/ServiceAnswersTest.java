@@ -22,6 +22,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ServiceAnswersTest {
     private final List<Long> scheduled = new ArrayList<>();
@@ -143,6 +145,21 @@ class ServiceAnswersTest {
         now += OverloadGuard.PAUSE_NANOS;
         refuse(1);
         assertThat(passOver(1, 1, 2)).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"429, false", "503, false", "429, true"})
+    void nothingIsPassedOverOnceTheRemainingInstancesBeginToTurnRequestsAway(int status, boolean isUsual) {
+        if (isUsual) {
+            tracker.of("orders").answered(target(2), status, now, now);
+        }
+        refuse(1);
+        for (int i = 0; i < ServiceAnswers.OVERLOAD_TIMEOUTS; i++) {
+            assertThat(passOver(1, 1, 2)).isNotEmpty();
+            tracker.of("orders").answered(target(2), status, now, now);
+        }
+
+        assertThat(passOver(1, 1, 2).isEmpty()).isEqualTo(!isUsual);
     }
 
     @Test

@@ -1,13 +1,14 @@
 package io.gossipdiscovery.internal.client;
 
-import io.gossipdiscovery.internal.catalog.UnconfirmedInstances;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.internal.catalog.AnswerTracker;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
+import io.gossipdiscovery.internal.catalog.ServiceAnswers;
 import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.catalog.UnconfirmedInstances;
 import io.gossipdiscovery.internal.report.answers.CatalogUpdate;
 import io.gossipdiscovery.internal.report.answers.CatalogUpdate.Bucket;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
@@ -87,7 +88,7 @@ class ClientCatalogTest {
         assertThat(called()).containsExactlyInAnyOrder(2, 3, 9);
 
         assertThat(answer(new Seed(RESTARTED.id, true, true), 2, 9)).isTrue();
-assertThat(listed()).containsExactlyInAnyOrder(2, 9);
+        assertThat(listed()).containsExactlyInAnyOrder(2, 9);
     }
 
     @Test
@@ -117,6 +118,23 @@ assertThat(listed()).containsExactlyInAnyOrder(2, 9);
 
         assertThat(called()).containsExactlyInAnyOrder(1, 3, 5);
         assertThat(client.problem()).get().asString().contains("10.0.0.1:7946 is cut off");
+    }
+
+    @Test
+    void whileTheSeedIsCutOffAnotherProgramAtThePortOfAKilledInstanceGetsNoCalls() {
+        answer(OLD, 1, 3);
+        doubt(3, InstanceState.UNREACHABLE);
+        answer(CUT_OFF, 1, 3);
+
+        ports.put(3, Result.REFUSED);
+        calls.of("odd").started(target(3), nowNanos);
+        calls.of("odd").failed(target(3), ServiceAnswers.Failure.CONNECTION, nowNanos);
+        answer(CUT_OFF, 1, 3);
+        ports.clear();
+        nowNanos += TimeUnit.MINUTES.toNanos(1);
+        answer(CUT_OFF, 1, 3);
+
+        assertThat(called()).containsExactly(1);
     }
 
     @Test
@@ -174,24 +192,24 @@ assertThat(listed()).containsExactlyInAnyOrder(2, 9);
     }
 
     @Test
-void aPortThatComesBackWithoutItsNodeDoesNotKeepTheInstanceListed() {
-answer(OLD, 1, 2);
-ports.put(2, Result.NO_REPLY);
-lost.add(node(2, 1));
-answer(OLD, 1);
-ports.clear();
+    void aPortThatComesBackWithoutItsNodeDoesNotKeepTheInstanceListed() {
+        answer(OLD, 1, 2);
+        ports.put(2, Result.NO_REPLY);
+        lost.add(node(2, 1));
+        answer(OLD, 1);
+        ports.clear();
 
-for (int second = 0; second < 90; second++) {
-nowNanos += TimeUnit.SECONDS.toNanos(1);
-calls.of("even").answered(target(2), 404, nowNanos, nowNanos);
-answer(OLD, 1);
-}
+        for (int second = 0; second < 90; second++) {
+            nowNanos += TimeUnit.SECONDS.toNanos(1);
+            calls.of("even").answered(target(2), 404, nowNanos, nowNanos);
+            answer(OLD, 1);
+        }
 
-assertThat(listed()).containsExactly(1);
-}
+        assertThat(listed()).containsExactly(1);
+    }
 
-@Test
-void anInstanceThatAYoungSeedLacksGoesIfItsAddressHasANewProcess() {
+    @Test
+    void anInstanceThatAYoungSeedLacksGoesIfItsAddressHasANewProcess() {
         answer(OLD, 2, 3, 5);
         client.noSeedAnswered();
         // Another service has the port of 2, and another node the gossip port of 3.

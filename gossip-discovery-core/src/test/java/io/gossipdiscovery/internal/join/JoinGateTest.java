@@ -35,7 +35,7 @@ class JoinGateTest {
         "a missing seeds file, NOT_CONFIGURED, NO_ADDRESS, 86400, NO_SEED",
         "one seed answers and another is silent, NOT_CONFIGURED, JOINED SEED_MAY_ANSWER, 0,",
         "a wrong key or cluster name, NOT_CONFIGURED, IS_SEED REJECTED, 86400, REJECTED",
-        "another cluster beside a seed, NOT_CONFIGURED, IS_SEED MEETS_OTHER_CLUSTER, 0,",
+        "another cluster beside a seed, NOT_CONFIGURED, IS_SEED SEED_MAY_ANSWER MEETS_OTHER_CLUSTER, 30,",
         "a lonely seed with a stale key, NOT_CONFIGURED, JOINED REJECTED, 0,",
         "new instances with the same wrong key, NOT_CONFIGURED, JOINED REJECTED REJECTED_BY_CLUSTER, 86400, REJECTED",
         "a healthy rollout beside such a pair, NOT_CONFIGURED, JOINED HAS_READY_PEER REJECTED REJECTED_BY_CLUSTER, 0,",

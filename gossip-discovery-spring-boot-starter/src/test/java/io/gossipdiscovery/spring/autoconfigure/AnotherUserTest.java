@@ -29,7 +29,7 @@ class AnotherUserTest {
     })
     void anotherUsersInstanceHoldsUpNoStartAndGetsNoCall(String mode, String strangersSecurity) {
         ConfigurableApplicationContext stranger = applications.start("orders", "gossip.discovery." + strangersSecurity);
-        ConfigurableApplicationContext own = applications.start("orders");
+        ConfigurableApplicationContext own = applications.start("orders", "gossip.discovery.join.start-alone=true");
 
         ConfigurableApplicationContext shop = applications.start(
                 "shop",

@@ -188,6 +188,21 @@ class SeedsGuideIT extends GuideWalkthrough {
     }
 
     @Test
+    void aSeedThatRestartsWithAnotherClusterNameStalls() {
+        String both = seeds("10.0.0.8, 10.0.0.9");
+        Server shop = start("shop", "10.0.0.8", both, "calls: shop");
+        Server old =
+                start("gateway", "10.0.0.9", both).awaitOutput("joined cluster").awaitOutput(RUNNER);
+        old.stop();
+
+        Server typo = start("gateway", "10.0.0.9", both, "gossip.discovery.cluster: shopp")
+                .awaitOutput(REJECTED);
+        shop.awaitCalls(CALLS_BEYOND_THE_TIMEOUT);
+
+        assertThat(typo.output()).doesNotContain(RUNNER);
+    }
+
+    @Test
     void neitherSilenceNorAnotherClusterNorAStrangerHoldsASeedBack() {
         start("billing", "10.0.0.8", seeds("10.0.0.8"), WRONG_KEY, "gossip.discovery.cluster: finance")
                 .awaitOutput(RUNNER);

@@ -81,7 +81,7 @@ class OutageReportTest {
     void aRejectionIsAProblemUntilTheNodeJoins() {
         try (Node stranger = Node.start(PEER.cluster("other"))) {
             shop = applications.start(
-                    "shop", "gossip.discovery.seeds=" + stranger.self().address());
+                    "shop", "gossip.discovery.seeds=" + stranger.self().address(), "gossip.discovery.join.timeout=0s");
 
             await().atMost(LIMIT).until(() -> MetersTest.read(shop, "gossip_problems", "not_joined") == 1);
 
@@ -128,7 +128,7 @@ class OutageReportTest {
     void aNodeThatWaitsForASeedHasNoTargetsForPrometheus() {
         try (Node stranger = Node.start(PEER.cluster("other"))) {
             shop = applications.start(
-                    "shop", "gossip.discovery.seeds=" + stranger.self().address());
+                    "shop", "gossip.discovery.seeds=" + stranger.self().address(), "gossip.discovery.join.timeout=0s");
             await().atMost(LIMIT).until(() -> !joinStatus().isJoining());
             assertThat(statusOf("gossip/targets")).isEqualTo(503);
             assertThat(statusOf("gossip/other")).isEqualTo(404);

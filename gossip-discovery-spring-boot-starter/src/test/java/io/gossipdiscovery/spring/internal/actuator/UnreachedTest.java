@@ -30,7 +30,8 @@ class UnreachedTest {
     @Test
     void healthAndLogSaySo(CapturedOutput output) {
         ConfigurableApplicationContext one = applications.start("one");
-        ConfigurableApplicationContext two = applications.start("two", "gossip.discovery.advertise.address=127.0.0.3");
+        ConfigurableApplicationContext two = applications.start(
+                "two", "gossip.discovery.advertise.address=127.0.0.3", "gossip.discovery.join.timeout=0s");
 
         await().atMost(LIMIT).until(() -> isUnreached(two));
 

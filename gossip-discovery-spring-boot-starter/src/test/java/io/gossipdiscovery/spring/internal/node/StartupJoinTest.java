@@ -127,16 +127,16 @@ class StartupJoinTest {
     }
 
     /** The bean with the further seeds stands for a name that has been retired. */
-@Test
-void aNameWithoutAddressesBesideASeedThatIsDownDoesNotEndTheWait(CapturedOutput output) {
-CompletableFuture<ConfigurableApplicationContext> run = run("seeds=127.0.0.1:1");
+    @Test
+    void aNameWithoutAddressesBesideASeedThatIsDownDoesNotEndTheWait(CapturedOutput output) {
+        CompletableFuture<ConfigurableApplicationContext> run = run("seeds=127.0.0.1:1");
 
-await().atMost(LIMIT).until(() -> output.getAll().contains("it is no seed itself"));
-assertThat(run).isNotDone();
-}
+        await().atMost(LIMIT).until(() -> output.getAll().contains("it is no seed itself"));
+        assertThat(run).isNotDone();
+    }
 
-@Test
-void aJobThatIsRejectedContinuesAfterTheTimeout(CapturedOutput output) {
+    @Test
+    void aJobThatIsRejectedContinuesAfterTheTimeout(CapturedOutput output) {
         seeds.set(List.of(startStock("gossip.discovery.security.key=" + KEY)));
         type = WebApplicationType.NONE;
 
