@@ -73,7 +73,7 @@ public final class JoinMonitor {
             return false;
         }
 
-        /** Returns whether a node with another cluster name has lately sent packets to this one. */
+        /** Returns whether a node with another cluster name has sent packets to this one in the last 15 seconds. */
         default boolean isSoughtByOtherCluster() {
             return false;
         }
@@ -218,14 +218,14 @@ public final class JoinMonitor {
         boolean isPending = seeds.answers().stream().anyMatch(SeedLookup::isPending);
         Set<Fact> facts = EnumSet.noneOf(Fact.class);
         missingSeeds()
-                .forEach(ports -> facts.addAll(answers.factsOf(ports, mayMeetOthers(), freshNanos, clock.getAsLong())));
+                .forEach(ports -> facts.addAll(answers.factsOf(
+                        ports, mayMeetOthers(), host::isSoughtByOtherCluster, freshNanos, clock.getAsLong())));
         if (host == CLIENT) {
             // A client cannot start a cluster, so it waits even for seeds that refuse.
             facts.removeAll(Set.of(Fact.SEED_MAY_ANSWER, Fact.SEED_UNASKED));
         }
         Fact.SEED_MAY_ANSWER.addTo(facts, !hasJoined && (host == CLIENT ? areConfigured : hasPeer() || isPending));
-        // A cluster that merely runs beside ours has no reason to contact this node.
-        Fact.REJECTED.addTo(facts, facts.contains(Fact.MEETS_OTHER_CLUSTER) && host.isSoughtByOtherCluster());
+
         Fact.JOINED.addTo(facts, hasJoined);
         Fact.HAS_PEER.addTo(facts, hasPeer());
         Fact.HAS_READY_PEER.addTo(facts, hasReadyPeer());

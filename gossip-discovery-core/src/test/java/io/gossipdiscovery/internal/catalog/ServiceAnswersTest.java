@@ -151,12 +151,12 @@ class ServiceAnswersTest {
     @CsvSource({"429, false", "503, false", "429, true"})
     void nothingIsPassedOverOnceTheRemainingInstancesBeginToTurnRequestsAway(int status, boolean isUsual) {
         if (isUsual) {
-            tracker.of("orders").answered(target(2), status, now, now);
+            answers.answered(target(2), status, now, now);
         }
         refuse(1);
         for (int i = 0; i < ServiceAnswers.OVERLOAD_TIMEOUTS; i++) {
             assertThat(passOver(1, 1, 2)).isNotEmpty();
-            tracker.of("orders").answered(target(2), status, now, now);
+            answers.answered(target(2), status, now, now);
         }
 
         assertThat(passOver(1, 1, 2).isEmpty()).isEqualTo(!isUsual);

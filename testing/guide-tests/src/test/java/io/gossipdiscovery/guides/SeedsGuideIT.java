@@ -190,9 +190,11 @@ class SeedsGuideIT extends GuideWalkthrough {
     @Test
     void aSeedThatRestartsWithAnotherClusterNameStalls() {
         String both = seeds("10.0.0.8, 10.0.0.9");
-        Server shop = start("shop", "10.0.0.8", both, "calls: shop");
+        Server shop = start("shop", "10.0.0.8", both, "calls: orders");
+        start("orders", "10.0.0.10", both);
         Server old =
                 start("gateway", "10.0.0.9", both).awaitOutput("joined cluster").awaitOutput(RUNNER);
+        shop.awaitAnswersFrom("http://10.0.0.10");
         old.stop();
 
         Server typo = start("gateway", "10.0.0.9", both, "gossip.discovery.cluster: shopp")
@@ -200,6 +202,15 @@ class SeedsGuideIT extends GuideWalkthrough {
         shop.awaitCalls(CALLS_BEYOND_THE_TIMEOUT);
 
         assertThat(typo.output()).doesNotContain(RUNNER);
+    }
+
+    @Test
+    void twoClustersStartOnOneMachineWithSeedsWithoutAPort() {
+        Stream.of("shop", "finance")
+                .map(it -> start(
+                        it, "10.0.0.8", seeds("10.0.0.8"), "{gossip.discovery.cluster: " + it + ", server.port: 0}"))
+                .toList()
+                .forEach(it -> assertThat(it.awaitOutput(RUNNER).output()).doesNotContain(REJECTED));
     }
 
     @Test
