@@ -130,6 +130,11 @@ public final class ServiceAnswers {
         }
     }
 
+    /** Records that another process has the address of an instance, and so is not to blame for its silence. */
+    public synchronized void replaced(Target instance) {
+        silences.remove(instance);
+    }
+
     /** Records that a check has connected to an instance, which refutes the earlier failed connections. */
     public synchronized void connected(Target instance) {
         Silence it = silences.get(instance);

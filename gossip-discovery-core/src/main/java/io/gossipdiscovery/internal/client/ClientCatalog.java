@@ -164,7 +164,11 @@ public final class ClientCatalog {
         Set<Target> ports = new HashSet<>();
         for (CatalogEntry entry : latest) {
             listed.add(Id.of(entry));
-            ClientInstance it = instances.computeIfAbsent(Id.of(entry), id -> new ClientInstance(entry, update.seed()));
+            ClientInstance it = instances.computeIfAbsent(Id.of(entry), id -> {
+                calls.find(entry.instance().service())
+                        .ifPresent(answers -> answers.replaced(Target.of(entry.instance())));
+                return new ClientInstance(entry, update.seed());
+            });
             it.isOfCluster |= isTrusted();
             boolean isConfirmed = entry.isRegistered() && !entry.state().mayHaveStopped();
             // What a lonely seed last heard of another node may be older than what the client knows.

@@ -138,6 +138,19 @@ class ClientCatalogTest {
     }
 
     @Test
+    void aNewProcessAtAnAddressIsNotBlamedForTheSilenceOfTheOldOne() {
+        answer(OLD, 1, 3);
+        calls.of("odd").started(target(3), nowNanos);
+        calls.of("odd").failed(target(3), ServiceAnswers.Failure.CONNECTION, nowNanos);
+        assertThat(calls.of("odd").isFailing(target(3), nowNanos)).isTrue();
+
+        changes.put(3, it -> new CatalogEntry(node(3, 2), it.instance(), InstanceState.UP, true, false, false));
+        answer(OLD, 1, 3);
+
+        assertThat(calls.of("odd").isFailing(target(3), nowNanos)).isFalse();
+    }
+
+    @Test
     void aSeedThatIsCutOffLiftsNoRestriction() {
         changes.put(
                 3,

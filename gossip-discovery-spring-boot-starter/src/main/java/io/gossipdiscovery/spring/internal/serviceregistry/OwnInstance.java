@@ -144,13 +144,14 @@ public final class OwnInstance implements ApplicationListener<ContextRefreshedEv
         }
         started = instance;
         Instance whole = complete(instance);
-        requireReachable(whole, "server.address", server.address());
+
         for (RegisteredServer other : context.getBeanProvider(RegisteredServer.class)) {
             other.addressProperty()
                     .ifPresent(property -> Binder.get(context.getEnvironment())
                             .bind(property, InetAddress.class)
                             .ifBound(it -> requireReachable(whole, property, Address.of(it, 1))));
         }
+        requireReachable(whole, "server.address", server.address());
         return whole;
     }
 
