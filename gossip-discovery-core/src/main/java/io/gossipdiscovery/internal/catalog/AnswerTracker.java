@@ -7,6 +7,7 @@ import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.catalog.ServiceAnswers.Unresponsive;
 import io.gossipdiscovery.internal.swim.runtime.PingReply;
 import io.gossipdiscovery.model.Address;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -106,6 +108,13 @@ public final class AnswerTracker {
                 .flatMap(it -> it.review(catalog, nowNanos).stream())
                 .sorted(Comparator.comparing(it -> it.entry().node()))
                 .toList();
+    }
+
+    /** Returns the services whose instances are listed, but have long answered no call, each with the length of that time. */
+    public Map<String, Duration> outages(Catalog catalog, long nowNanos) {
+        Map<String, Duration> all = new TreeMap<>();
+        services.forEach((name, it) -> it.outage(catalog, nowNanos).ifPresent(length -> all.put(name, length)));
+        return all;
     }
 
     /** Returns what is known about a service, if the application has called it. */

@@ -7,7 +7,9 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.internal.swim.runtime.PingReply;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -343,6 +345,27 @@ public final class ServiceAnswers {
         return isAlone || (isLasting && missedAnswers(it) >= REPORTED_MISSES)
                 ? Optional.of(Failure.TIMEOUT)
                 : Optional.empty();
+    }
+
+    /**
+     * Returns for how long no instance has served a call, although calls keep going to a listed one. Only strong evidence
+     * counts, because a request that times out everywhere is no outage.
+     */
+    Optional<Duration> outage(Catalog catalog, long nowNanos) {
+        Set<Target> listed = entriesOf(catalog).keySet();
+        synchronized (this) {
+            long sinceServed = servedNanos.values().stream()
+                    .mapToLong(it -> nowNanos - it)
+                    .min()
+                    .orElse(Long.MAX_VALUE);
+            return silences.values().stream()
+                    .filter(it -> listed.contains(it.target) && (it.connectionFailure != null || it.isNodeSilent))
+                    .filter(it -> nowNanos - it.lastCallNanos < IDLE_NANOS / 2)
+                    .map(it -> Math.min(nowNanos - it.unservedNanos, sinceServed) - (nowNanos - it.lastCallNanos))
+                    .filter(nanos -> nanos >= REPORT_NANOS)
+                    .max(Comparator.naturalOrder())
+                    .map(Duration::ofNanos);
+        }
     }
 
     Map<Target, CatalogEntry> entriesOf(Catalog catalog) {

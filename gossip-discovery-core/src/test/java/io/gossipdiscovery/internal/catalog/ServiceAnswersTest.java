@@ -14,6 +14,7 @@ import io.gossipdiscovery.internal.swim.runtime.PingReply;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -176,6 +177,21 @@ class ServiceAnswersTest {
 
         answerCalls(2, 1, 10);
         assertThat(passOver(1, 1, 2)).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CONNECTION, false, 90", "HANDSHAKE, false, 90", "CONNECTION, true, 0", "TIMEOUT, false, 0"})
+    void callsThatNoInstanceServesAreAnOutageOnStrongEvidence(Failure failure, boolean isOtherServing, int seconds) {
+        for (int second = 0; second <= 90; second++) {
+            now += SECONDS.toNanos(1);
+            fail(1, failure);
+            answerCalls(2, isOtherServing ? 1 : 0, 0);
+        }
+
+        assertThat(tracker.outages(catalog, now))
+                .isEqualTo(seconds == 0 ? Map.of() : Map.of("stock", Duration.ofSeconds(seconds)));
+        answerCalls(1, 1, 0);
+        assertThat(tracker.outages(catalog, now)).isEmpty();
     }
 
     @Test

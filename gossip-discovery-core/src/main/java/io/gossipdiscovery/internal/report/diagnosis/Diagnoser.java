@@ -192,10 +192,19 @@ public final class Diagnoser {
             }
         });
         addMissing(unavailable);
-        unavailable
-                .values()
-                .forEach(it -> all.add(it.kind() == ProblemKind.NO_INSTANCE ? RejectedPeers.addTo(it, seen) : it));
+        unavailable.forEach((service, it) -> all.add(
+                it.kind() == ProblemKind.NO_INSTANCE
+                        ? RejectedPeers.addTo(it, seen, host -> mayBeInstanceOf(service, host))
+                        : it));
         return all;
+    }
+
+    /** The successor of an instance that has gone may run anywhere, unless it is known to fail for another reason. */
+    private boolean mayBeInstanceOf(String service, String host) {
+        List<CatalogEntry> entries = catalog.all(service);
+        return entries.isEmpty()
+                ? failingStart(service, 1).isEmpty()
+                : entries.stream().anyMatch(it -> it.node().address().host().equals(host));
     }
 
     /** If none is left, the entry about the whole service tells the loss. */

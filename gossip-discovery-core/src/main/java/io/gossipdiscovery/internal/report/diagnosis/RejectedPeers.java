@@ -59,14 +59,15 @@ final class RejectedPeers {
     }
 
     /** Adds to the entry about an outage which hosts have been rejected around its start or later. */
-    static Problem addTo(Problem outage, Observations seen) {
+    static Problem addTo(Problem outage, Observations seen, Predicate<String> mayBeCause) {
         Instant since = outage.since();
         if (since == null) {
             return outage;
         }
         String facts = CAUSES.stream()
                 .map(cause -> {
-                    List<String> hosts = hosts(seen, cause, it -> it.last().isAfter(since.minus(OVERLAP)));
+                    List<String> hosts = hosts(
+                            seen, cause, it -> it.last().isAfter(since.minus(OVERLAP)) && mayBeCause.test(it.from()));
                     return hosts.isEmpty()
                             ? ""
                             : " A program at %s has tried to join with %s."

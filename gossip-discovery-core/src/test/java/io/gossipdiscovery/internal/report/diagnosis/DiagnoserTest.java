@@ -392,6 +392,9 @@ class DiagnoserTest {
         }
 
         assertThat(diagnose()).hasSize(1 + warnings).first().returns(NO_INSTANCE, Problem::kind);
+        assertThat(diagnose().get(0).detail())
+                .as("the sender is not the cause of this outage")
+                .doesNotContain("10.9.9.9");
         assertThat(alarms()).containsExactly(NO_INSTANCE);
         pass(20);
         assertThat(diagnose()).hasSize(1);
