@@ -344,7 +344,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, gossip_cluster: shop, gossip_service: stock }
             exp_annotations:
-              summary: Calls to stock keep finding no instance
+              summary: Calls to stock keep finding no instance that answers
               description: The page of any member of the cluster shop says what has happened to its instances. If it was stopped, look at the log of its successor.
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})

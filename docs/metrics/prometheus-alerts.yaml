@@ -22,7 +22,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Calls to {{ $labels.gossip_service }} keep finding no instance"
+          summary: "Calls to {{ $labels.gossip_service }} keep finding no instance that answers"
           description: "The page of any member of the cluster {{ $labels.gossip_cluster }} says what has happened to its instances. If it was stopped, look at the log of its successor."
 
       # The diagnosis forgets a crash after 15 minutes. The second part keeps the alert while callers still lack the service.

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** A caller passes over an instance that does not answer. The control is round robin, which gives each an equal share. */
 @Tag("simulate")
@@ -32,6 +33,19 @@ class UnresponsiveInstanceTest {
             new End(Kind.NO_CONNECTION, 0.001),
             new End(Kind.NO_CONNECTION, 1),
             new End(Kind.NO_HANDSHAKE, 0.01));
+
+    @Test
+    void aFrozenOnlyInstanceIsAnOutageFromItsFirstUnansweredCall() {
+        CallingRun run = new CallingRun(1, 1);
+        run.run(2, true, 5, any -> End.FAST);
+
+        run.world.cluster.pause(run.instances.get(0).index);
+        run.run(2, true, 87, any -> End.TIMEOUT);
+
+        NodeProcess shop = run.world.platform.processes.get(1);
+        assertThat(shop.answers.outages(shop.catalog(), shop.nanoTime()).get(Platform.ORDERS))
+                .isBetween(Duration.ofSeconds(85), Duration.ofSeconds(87));
+    }
 
     @RandomSeeds(100)
     void aFaultyInstanceLosesItsCallsIsReportedAndGetsThemBack(long seed) {

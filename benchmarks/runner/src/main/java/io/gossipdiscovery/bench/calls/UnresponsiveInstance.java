@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
@@ -92,8 +93,11 @@ public final class UnresponsiveInstance implements Benchmark {
         }
         RealCluster.pause(RECOVERY_TIME);
         List<Row> rows = new ArrayList<>();
-        repaired.forEach((caller, start) -> rows.add(
-                Row.of(caller.column() + ": " + caller.row(), "%s, %s", failed.get(caller), recovery(caller, start))));
+        repaired.forEach((caller, start) -> rows.add(Row.of(
+                caller.column() + ": " + caller.row(),
+                "%s, %s",
+                Objects.requireNonNull(failed.get(caller)),
+                recovery(caller, start))));
         return rows;
     }
 
