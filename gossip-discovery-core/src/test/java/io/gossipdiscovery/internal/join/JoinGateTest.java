@@ -83,6 +83,7 @@ class JoinGateTest {
 
     @Test
     void thePolicyHoldsForGeneratedFactsSettingsAndTimes() {
+        List<ReadyNodes> platforms = List.of(ReadyNodes.values());
         for (int seed = 1; seed <= 50_000; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             boolean isWaived = random.nextInt(4) == 0;
@@ -96,7 +97,7 @@ class JoinGateTest {
                     Stream.of(Fact.values())
                             .filter(any -> random.nextInt(3) == 0)
                             .collect(Collectors.toSet()),
-                    ReadyNodes.values()[random.nextInt(ReadyNodes.values().length)],
+                    platforms.get(random.nextInt(platforms.size())),
                     List.of());
             checkPolicy(gate, facts, Duration.ofSeconds(random.nextInt(60)), "seed " + seed);
         }
