@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
+import io.gossipdiscovery.internal.join.SeedAnswer;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.node.Nodes;
@@ -17,6 +18,7 @@ import io.gossipdiscovery.internal.swim.message.PacketWriter;
 import io.gossipdiscovery.internal.swim.message.RumorCodec;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
+import io.gossipdiscovery.internal.transport.Frame;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
 import io.gossipdiscovery.internal.transport.encryption.KeyRing;
@@ -30,13 +32,17 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +130,34 @@ class MixedReleasesTest {
                 ask(node, new Packet.Header(2, LATER, STRANGER, 0), new Message.ViewRequest()))) {
             assertThat(answer.header().isVersionNotice()).isTrue();
             assertThat(answer.header().spoken()).isEqualTo(WireVersions.CURRENT);
+        }
+    }
+
+    @Test
+    void aSeedWithoutACommonVersionRejectsAStartingNode() throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            Address seed = Address.of(server.getInetAddress(), server.getLocalPort());
+            FutureTask<SeedAnswer> answer =
+                    new FutureTask<>(() -> new NodeClient(config(KEY)).identify(seed, STRANGER.address()));
+            new Thread(answer).start();
+            try (Socket client = server.accept()) {
+                PacketCipher cipher = cipher(KEY);
+                DataInputStream in = new DataInputStream(client.getInputStream());
+                in.readInt(); // the kind of frame
+                NodeId asker = read(cipher.decrypt(TransportKind.TCP, ByteBuffer.wrap(in.readNBytes(in.readInt()))))
+                        .sender();
+                ByteBuffer notice = write(
+                        new Packet.Header(WireVersions.NONE, LATER, new NodeId(seed, 1), asker.generation()),
+                        new Message.Unknown());
+                client.getOutputStream()
+                        .write(Frame.PACKET
+                                .wrap(cipher.encrypt(TransportKind.TCP, notice))
+                                .array());
+
+                assertThat(answer)
+                        .succeedsWithin(Duration.ofMinutes(1))
+                        .isEqualTo(SeedAnswer.of(SeedAnswer.Kind.REJECTED, CONFLICT));
+            }
         }
     }
 

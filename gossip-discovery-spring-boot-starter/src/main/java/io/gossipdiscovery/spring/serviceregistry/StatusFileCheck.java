@@ -56,7 +56,8 @@ final class StatusFileCheck extends StatusCheck {
             last = read();
             isFailing = false;
         } catch (IllegalArgumentException e) {
-            // Whatever such a file says, it is not UP. A file that is missing may only be in the middle of an update.
+            // Invalid content takes the instance out of service. A missing file keeps the last status, because it
+            // may be in the middle of an update.
             last = e instanceof TextFile.InvalidContentException ? InstanceStatus.OUT_OF_SERVICE : last;
             if (!isFailing && !Thread.currentThread().isInterrupted()) {
                 log.warn(
