@@ -53,6 +53,7 @@ export interface ClusterDescriptor {
     settings?: SettingsComparison;
     diagnosis?: Problem[];
     callGraph?: CallGraph;
+    pauseMillis?: number;
 }
 
 export interface Detection {

@@ -1,4 +1,4 @@
-/* Requests to the endpoint: once a second while the page is visible. */
+/* Requests to the endpoint: once a second while the page is visible, unless the node asks for a longer pause. */
 
 import { faultsVersion } from './facts/call-graph.js';
 import { setCalls } from './facts/calls.js';
@@ -61,7 +61,7 @@ async function askReport(query) {
 
 const askExplanation = /** @type {(path: string) => Promise<ExplanationDescriptor>} */ (ask);
 
-/** Reads the endpoint now, and again after a second. */
+/** Reads the endpoint now, and again after a pause. */
 export async function refresh() {
     clearTimeout(timer);
     if (document.hidden) {
@@ -76,7 +76,7 @@ export async function refresh() {
     if (request !== requests) {
         return;
     }
-    timer = setTimeout(refresh, INTERVAL);
+    timer = setTimeout(refresh, answer instanceof Error ? INTERVAL : (answer.pauseMillis ?? INTERVAL));
     if (answer instanceof Error) {
         // Show only our own error messages, not those that the browser generates.
         change({ hasFailed: true, failure: answer.name === 'Error' ? answer.message : '' });

@@ -10,11 +10,11 @@ import { layoutFor } from './sections/services.js';
 
 /** @import { AbsentService, Cluster, Instance, Page, View } from './types.js' */
 
-/** An answer is stale at this age. The next one is due after a second, and the node may need three more for it. */
-const MAX_AGE = 5 * SECOND;
+/** An answer is stale when the next one is overdue by this time. The node may need three seconds for it. */
+const MAX_DELAY = 4 * SECOND;
 
-/** If a request has failed since, it is stale at this age. A single failure is no reason for an alarm. */
-const MAX_AGE_AFTER_FAILURE = 3 * SECOND;
+/** If a request has failed since, it is stale after this time. A single failure is no reason for an alarm. */
+const MAX_DELAY_AFTER_FAILURE = 2 * SECOND;
 
 /** @type {(cluster: Cluster, query: string) => Instance[]} */
 const findInstances = memoize((cluster, query) => search(cluster.instances, query, cluster.services));
@@ -26,8 +26,8 @@ const findAbsent = memoize((cluster, query) => searchAbsent(cluster.absent, quer
  * @param {Page} page
  * @param {number} age of the latest answer
  */
-export function isStale({ hasFailed }, age) {
-    return age >= (hasFailed ? MAX_AGE_AFTER_FAILURE : MAX_AGE);
+export function isStale({ hasFailed, report }, age) {
+    return age - (report?.pauseMillis ?? SECOND) >= (hasFailed ? MAX_DELAY_AFTER_FAILURE : MAX_DELAY);
 }
 
 /**

@@ -2,7 +2,7 @@
 
 import { gapsText } from '../facts/call-graph.js';
 import { labelOf } from '../facts/cluster.js';
-import { clockWithSeconds } from '../facts/text.js';
+import { SECOND, clockWithSeconds } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 import { drawCalledLess } from './called-less.js';
 import { drawComparison } from './compare.js';
@@ -90,7 +90,8 @@ export function drawPage(view, isPhone) {
 }
 
 /** @param {View} view */
-function drawHeader({ cluster, query, hasFailed, isStale, now }) {
+function drawHeader({ cluster, report, query, hasFailed, isStale, now }) {
+    const pause = Math.round((report.pauseMillis ?? 0) / SECOND);
     const isLive = !hasFailed && !isStale;
     const ownName = labelOf(cluster, cluster.self.name);
     return html`
@@ -108,7 +109,7 @@ function drawHeader({ cluster, query, hasFailed, isStale, now }) {
             </label>
             <span class="live soft">
                 <span class=${isLive ? 'light' : 'light danger'}></span>
-                ${isLive ? html`<span class="word">Live, </span>${clockWithSeconds(now)}` : 'No reply'}
+                ${isLive ? html`${pause > 2 ? `Every ${pause} s, ` : html`<span class="word">Live, </span>`}${clockWithSeconds(now)}` : 'No reply'}
             </span>
         </header>`;
 }

@@ -2,6 +2,8 @@ package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +17,13 @@ import org.jspecify.annotations.Nullable;
 final class PublishedMembers {
     private final Map<Address, Member> byAddress = new LinkedHashMap<>();
     private final Map<Address, Member> withProblems = new LinkedHashMap<>();
+    private final Map<MemberStatus, Integer> counts = new EnumMap<>(MemberStatus.class);
     private @Nullable List<Member> list;
 
     synchronized void replaceAll(List<Member> latest) {
         byAddress.clear();
         withProblems.clear();
+        counts.clear();
         latest.forEach(it -> set(it.id().address(), it));
     }
 
@@ -29,6 +33,10 @@ final class PublishedMembers {
 
     private void set(Address address, @Nullable Member member) {
         boolean hasProblems = member != null && !member.problems().isEmpty();
+        at(address).ifPresent(old -> counts.merge(old.status(), -1, Integer::sum));
+        if (member != null) {
+            counts.merge(member.status(), 1, Integer::sum);
+        }
         byAddress.compute(address, (key, old) -> member);
         withProblems.compute(address, (key, old) -> hasProblems ? member : null);
         list = null;
@@ -44,6 +52,10 @@ final class PublishedMembers {
 
     synchronized Optional<Member> at(Address address) {
         return Optional.ofNullable(byAddress.get(address));
+    }
+
+    synchronized int count(MemberStatus status) {
+        return counts.getOrDefault(status, 0);
     }
 
     synchronized List<Member> withProblems() {

@@ -9,10 +9,12 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Counts packets and protocol events. Only the event loop may write; any thread may read. */
@@ -59,19 +61,24 @@ public final class Counters implements SwimListener {
     private static final Count[] COUNTS = Count.values();
     private static final DropReason[] REJECTIONS = DropReason.values();
 
+    /** The names of the {@link #values}. */
+    private static final List<String> NAMES = Stream.concat(
+                    Stream.of(COUNTS)
+                            .map(it -> it.name().toLowerCase(Locale.ROOT).replace('_', '.')),
+                    Stream.of(REJECTIONS).map(Counters::name))
+            .toList();
+
     private final AtomicLongArray values = new AtomicLongArray(COUNTS.length + REJECTIONS.length);
 
     /** Returns all counters by name, such as {@code udp.sent} or {@code rejected.cluster}. */
     public SortedMap<String, Long> snapshot() {
         TreeMap<String, Long> snapshot = new TreeMap<>();
-        for (Count count : COUNTS) {
-            String name = count.name().toLowerCase(Locale.ROOT).replace('_', '.');
-            snapshot.put(name, values.get(count.ordinal()));
-        }
-        for (DropReason reason : REJECTIONS) {
-            snapshot.put(name(reason), values.get(COUNTS.length + reason.ordinal()));
-        }
+        NAMES.forEach(it -> snapshot.put(it, get(it)));
         return Collections.unmodifiableSortedMap(snapshot);
+    }
+
+    public long get(String name) {
+        return values.get(NAMES.indexOf(name));
     }
 
     /** Returns the name of the counter of packets that were rejected for this reason. */

@@ -177,9 +177,7 @@ class KeyChangeTest {
         List<Address> addresses =
                 Stream.of(others).map(other -> other.self().address()).toList();
         await(node + " names " + addresses)
-                .until(
-                        node.diagnostics()::encryption,
-                        actual -> actual.membersWithoutLastKey().equals(addresses));
+                .until(() -> node.diagnostics().membersWithoutLastKey().toList(), addresses::equals);
     }
 
     /** Returns how many packets could not be read because of their key. */

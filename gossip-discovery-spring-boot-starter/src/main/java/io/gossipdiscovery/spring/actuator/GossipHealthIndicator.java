@@ -2,18 +2,20 @@ package io.gossipdiscovery.spring.actuator;
 
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.internal.node.Node;
-import io.gossipdiscovery.internal.report.answers.EncryptionStatus;
+import io.gossipdiscovery.internal.node.NodeDiagnostics;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.model.Address;
-import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.actuator.SelfDescriptor.Encryption;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -26,6 +28,9 @@ import org.springframework.boot.health.contributor.Status;
  * @since 0.1.0
  */
 public final class GossipHealthIndicator implements HealthIndicator, AopInfrastructureBean {
+    /** The number of entries in a list of the details. One more entry then says that the list goes on. */
+    static final int MAX_LISTED = 20;
+
     private final NodeLifecycle node;
     private final StartupJoin join;
     private final Status isolated;
@@ -51,8 +56,7 @@ public final class GossipHealthIndicator implements HealthIndicator, AopInfrastr
     }
 
     private Health health(Node running) {
-        List<Member> members = running.members();
-        EncryptionStatus encryption = running.diagnostics().encryption();
+        NodeDiagnostics diagnostics = running.diagnostics();
         Health.Builder health = running.diagnostics()
                 .failure()
                 .map(reason -> Health.down().withDetail("reason", reason))
@@ -64,35 +68,40 @@ public final class GossipHealthIndicator implements HealthIndicator, AopInfrastr
         // Report cluster problems only as details. They must not turn the health status to DOWN,
         // because restarting this application would not fix them.
         return health.withDetail(
-                        "problems",
-                        running.diagnostics().problems().stream()
-                                .map(Problem::text)
-                                .toList())
+                        "problems", bounded(diagnostics.problems().stream().map(Problem::text)))
                 .withDetail("self", running.self().toString())
                 .withDetail("cluster", node.cluster())
-                .withDetail("peers", peers(running, members))
-                .withDetail("members", countByStatus(members))
+                .withDetail("peers", peers(running))
+                .withDetail("members", countByStatus(diagnostics))
                 .withDetail("localHealth", running.diagnostics().localHealth())
                 .withDetail("isolated", running.diagnostics().isIsolated())
                 .withDetail("unreached", running.diagnostics().isUnreached())
                 .withDetail("seeds", running.config().seeds())
                 .withDetail("failingSeeds", failures(running.diagnostics().seeds()))
                 .withDetail("encryption", Encryption.of(running).name().toLowerCase(Locale.ROOT))
-                .withDetail("keys", encryption.keys())
+                .withDetail("keys", diagnostics.encryption().keys())
                 .withDetail(
                         "membersWithoutLastKey",
-                        encryption.membersWithoutLastKey().stream()
-                                .map(Address::toString)
-                                .toList())
+                        bounded(diagnostics.membersWithoutLastKey().map(Address::toString)))
                 .build();
     }
 
+    private static List<String> bounded(Stream<String> all) {
+        List<String> first = new ArrayList<>(all.limit(MAX_LISTED + 1).toList());
+        if (first.size() > MAX_LISTED) {
+            first.set(MAX_LISTED, "and more");
+        }
+        return first;
+    }
+
     /** Returns the number of other live nodes. */
-    private static long peers(Node running, List<Member> members) {
-        return members.stream()
-                .filter(member -> member.status().isLive())
-                .filter(member -> !member.id().equals(running.self()))
-                .count();
+    private static long peers(Node running) {
+        NodeDiagnostics diagnostics = running.diagnostics();
+        boolean isLive = diagnostics
+                .member(running.self().address())
+                .filter(it -> it.status().isLive())
+                .isPresent();
+        return diagnostics.count(MemberStatus.ALIVE) + diagnostics.count(MemberStatus.SUSPECT) - (isLive ? 1L : 0L);
     }
 
     /** Returns instances of this application to which callers could not connect. */
@@ -102,9 +111,10 @@ public final class GossipHealthIndicator implements HealthIndicator, AopInfrastr
                 .toList();
     }
 
-    private static Map<String, Integer> countByStatus(List<Member> members) {
+    private static Map<String, Integer> countByStatus(NodeDiagnostics diagnostics) {
         Map<String, Integer> counts = new TreeMap<>();
-        members.forEach(member -> counts.merge(member.status().name(), 1, Integer::sum));
+        Stream.of(MemberStatus.values()).forEach(it -> counts.put(it.name(), diagnostics.count(it)));
+        counts.values().removeIf(it -> it == 0);
         return counts;
     }
 

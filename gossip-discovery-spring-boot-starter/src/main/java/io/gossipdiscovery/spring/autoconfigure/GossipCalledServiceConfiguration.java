@@ -46,7 +46,9 @@ public final class GossipCalledServiceConfiguration {
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     LoadBalancerCacheManager gossipSupplierCache(GossipNode node, ApplicationContext context) {
         Environment application = Objects.requireNonNull(context.getParent()).getEnvironment();
-        return new SupplierCache(node::catalog, LoadBalancerDefaults.replacedCacheTime(application), System::nanoTime);
+        String service = Objects.requireNonNullElse(LoadBalancerClientFactory.getName(context.getEnvironment()), "");
+        return new SupplierCache(
+                service, node::catalog, LoadBalancerDefaults.replacedCacheTime(application), System::nanoTime);
     }
 
     @Bean("gossip.answerReporter")

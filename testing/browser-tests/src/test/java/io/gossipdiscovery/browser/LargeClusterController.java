@@ -88,7 +88,8 @@ class LargeClusterController {
                 real.calls(),
                 null,
                 real.diagnosis(),
-                withCopies(real.callGraph()));
+                withCopies(real.callGraph()),
+                real.pauseMillis());
     }
 
     /** Gives each copied service the calls to the first real one. */

@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -87,8 +88,9 @@ public final class Diagnoser {
     private final Observations seen;
     private final Router router = Router.create().withoutRecordingLookups();
     private final Map<String, List<TerminatedInstance>> terminated;
+    private final Map<String, List<TerminatedInstance>> crashes;
+    private final List<Member> withProblems;
     private final Map<NodeId, List<String>> indicators = new HashMap<>();
-    private final Set<String> services = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
     /**
      * An instance that should be running and healthy.
@@ -106,11 +108,9 @@ public final class Diagnoser {
         this.catalog = catalog;
         this.seen = seen;
         terminated = byName(seen.terminated().stream(), it -> it.instance().service());
-        members.stream()
-                .filter(it -> !it.problems().isEmpty())
-                .forEach(it -> indicators.put(it.id(), it.failingIndicators()));
-        services.addAll(catalog.services());
-        services.addAll(terminated.keySet());
+        crashes = byName(seen.crashes().stream(), it -> it.instance().service());
+        withProblems = members.stream().filter(it -> !it.problems().isEmpty()).toList();
+        withProblems.forEach(it -> indicators.put(it.id(), it.failingIndicators()));
     }
 
     /**
@@ -164,14 +164,25 @@ public final class Diagnoser {
         return members.get(0).id().address().toString();
     }
 
+    /** Returns the known services that may have a problem. In a large cluster, these are few. */
     Set<String> services() {
-        return services;
+        return known(service -> terminated.containsKey(service)
+                || crashes.containsKey(service)
+                || outageOf(service).isPresent()
+                || catalog.all(service).stream().anyMatch(it -> it.state() != InstanceState.UP));
+    }
+
+    private Set<String> known(Predicate<String> filter) {
+        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        catalog.services().stream().filter(filter).forEach(names::add);
+        names.addAll(terminated.keySet());
+        return names;
     }
 
     private List<Problem> ofCatalog() {
         Map<String, Problem> unavailable = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         List<Problem> all = new ArrayList<>();
-        for (Problem it : CatalogProblems.of(catalog, members)) {
+        for (Problem it : CatalogProblems.of(catalog, withProblems)) {
             if (it.kind() == LAST_RESORT) {
                 unavailable.put(it.subject(), it.about(it.subject(), unhealthySince(it.subject())));
             } else {
@@ -179,7 +190,7 @@ public final class Diagnoser {
             }
         }
         Map<String, List<Loss>> losses = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        for (String service : services) {
+        for (String service : services()) {
             losses.put(service, lossesOf(service));
             unavailable(service).ifPresent(it -> unavailable.put(service, it));
         }
@@ -215,7 +226,7 @@ public final class Diagnoser {
     /** Returns the applications whose load balancers find no instance, by the name that they call. */
     Map<String, List<String>> callersOfMissing() {
         record Miss(String caller, String service) {}
-        Stream<Miss> misses = members.stream()
+        Stream<Miss> misses = withProblems.stream()
                 .filter(it -> it.status().isLive())
                 .flatMap(member -> member.problems().stream()
                         .filter(it -> it.kind() == ProblemKind.MISSING_SERVICE)
@@ -231,15 +242,17 @@ public final class Diagnoser {
     /** Says who calls the missing services. A service that is known but unavailable keeps its own entry, which becomes critical. */
     private void addMissing(Map<String, Problem> unavailable) {
         callersOfMissing().forEach((service, callers) -> {
+            boolean isKnown =
+                    terminated.containsKey(service) || !catalog.all(service).isEmpty();
             // An outage is remembered for longer than the instances that have ended.
-            if (!services.contains(service) && outageOf(service).isPresent()) {
+            if (!isKnown && outageOf(service).isPresent()) {
                 unavailable(service).ifPresent(it -> unavailable.put(service, it));
             }
             if (unavailable.containsKey(service)) {
                 unavailable.compute(
                         service, (name, it) -> CatalogWording.withCallers(Objects.requireNonNull(it), callers));
-            } else if (!services.contains(service) && catalog.all(service).isEmpty()) {
-                unavailable.put(service, CatalogWording.missing(service, callers, services));
+            } else if (!isKnown) {
+                unavailable.put(service, CatalogWording.missing(service, callers, known(any -> true)));
             }
         });
     }
@@ -281,7 +294,9 @@ public final class Diagnoser {
         List<CatalogEntry> entries = catalog.all(service);
         List<Loss> lost = new ArrayList<>();
         for (CatalogEntry it : entries) {
-            Status status = seen.statuses().getOrDefault(it.node().address(), Status.NONE);
+            Status status = it.state() == InstanceState.UP
+                    ? Status.NONE
+                    : seen.statuses().apply(it.node().address());
             Instant since = status.since();
             if (it.state() == InstanceState.DOWN) {
                 lost.add(new Loss(
@@ -311,10 +326,14 @@ public final class Diagnoser {
         List<TerminatedInstance> dead = TerminatedInstance.dead(terminated.getOrDefault(service, List.of()), entries);
         List<TerminatedInstance> crashes = new ArrayList<>(
                 dead.stream().filter(TerminatedInstance::isCrash).toList());
+        if (crashes.isEmpty()) {
+            return crashes;
+        }
         Stream.concat(
                         entries.stream().filter(it -> isHealthy(List.of(it))).map(CatalogEntry::node),
                         dead.stream().map(TerminatedInstance::node))
                 .map(NodeId::started)
+                .filter(crashes.get(0).at()::isBefore)
                 .sorted()
                 .forEach(start -> crashes.stream()
                         .filter(it -> it.at().isBefore(start))
@@ -332,15 +351,12 @@ public final class Diagnoser {
     Optional<Problem> crashLoop(String service) {
         List<Instant> times = new ArrayList<>();
         TerminatedInstance last = null;
-        for (TerminatedInstance it : seen.crashes()) {
+        for (TerminatedInstance it : crashes.getOrDefault(service, List.of())) {
             boolean isSuccessor = last == null
                     || it.node().started().isAfter(last.at())
                     || it.node().address().equals(last.node().address())
                             && !it.node().equals(last.node());
-            if (it.instance().service().equalsIgnoreCase(service)
-                    && isRecent(it.at())
-                    && isSuccessor
-                    && !it.isFailedStart()) {
+            if (isRecent(it.at()) && isSuccessor && !it.isFailedStart()) {
                 times.add(it.at());
                 last = it;
             }
@@ -377,9 +393,8 @@ public final class Diagnoser {
     /** Returns a problem if at least this many instances of the service have recently ended before they were ready. */
     Optional<Problem> failingStart(String service, int needed) {
         boolean hasHealthy = isHealthy(catalog.all(service));
-        List<TerminatedInstance> failed = seen.crashes().stream()
-                .filter(it ->
-                        it.isFailedStart() && it.instance().service().equalsIgnoreCase(service) && isRecent(it.at()))
+        List<TerminatedInstance> failed = crashes.getOrDefault(service, List.of()).stream()
+                .filter(it -> it.isFailedStart() && isRecent(it.at()))
                 .toList();
         return failed.size() < needed
                 ? Optional.empty()
@@ -399,7 +414,7 @@ public final class Diagnoser {
     /** If this node has not seen the instance enter its status, the start of the process stands in for that time. */
     private Instant statusSince(CatalogEntry entry) {
         return seen.statuses()
-                .getOrDefault(entry.node().address(), Status.NONE)
+                .apply(entry.node().address())
                 .instances()
                 .getOrDefault(entry.instance().key(), entry.node().started());
     }
@@ -448,7 +463,7 @@ public final class Diagnoser {
     }
 
     private Optional<Problem> zone(String zone, List<Loss> lost) {
-        List<CatalogEntry> entries = services.stream()
+        List<CatalogEntry> entries = catalog.services().stream()
                 .flatMap(it -> catalog.all(it).stream())
                 .filter(it -> zoneOf(it.instance()).equalsIgnoreCase(zone))
                 .toList();
@@ -464,6 +479,9 @@ public final class Diagnoser {
     }
 
     Optional<Problem> disagreement() {
+        if (seen.disagreeing().isEmpty()) {
+            return Optional.empty();
+        }
         Instant limit = seen.now().minus(LONG_DISAGREEMENT);
         List<String> names = members.stream()
                 .filter(it -> it.status().isLive())

@@ -4,12 +4,13 @@ import io.gossipdiscovery.model.Address;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node has seen happen, beyond the present state of its members and its catalog. Immutable.
+ * What a node has seen happen, beyond the present state of its members and its catalog.
  *
- * @param statuses when and why each member entered its status
+ * @param statuses tells when and why a member entered its status. A copy for all members would cost more than the diagnosis
  * @param disagreeing since when each member has had another view of the cluster
  * @param unhealthySince when a service lost its last healthy instance, by its name in lower case.
  *     It is missing unless the node has seen that happen
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Observations(
         Instant now,
-        Map<Address, Explanation.Status> statuses,
+        Function<Address, Explanation.Status> statuses,
         Map<Address, Instant> disagreeing,
         Map<String, Instant> unhealthySince,
         Map<String, Outage> outages,

@@ -2,12 +2,15 @@ package io.gossipdiscovery.internal.report.history;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
+import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.NodeId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +61,12 @@ public record TerminatedInstance(
                 dead.add(it);
             }
         }
-        dead.removeIf(gone -> listed.stream().anyMatch(it -> gone.sharesAddress(it.node(), it.instance())));
+        Set<String> hosts = dead.stream().map(it -> it.instance.host()).collect(Collectors.toSet());
+        Set<Address> nodes = dead.stream().map(it -> it.node.address()).collect(Collectors.toSet());
+        listed.stream()
+                .filter(it -> hosts.contains(it.instance().host())
+                        || nodes.contains(it.node().address()))
+                .forEach(it -> dead.removeIf(gone -> gone.sharesAddress(it.node(), it.instance())));
         return dead;
     }
 

@@ -6,7 +6,9 @@ import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EventDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.MemberDescriptor;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.loadbalancer.Balancers;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
@@ -25,6 +27,7 @@ public final class ClusterReporter {
     private final NodeLifecycle node;
     private final @Nullable GossipServiceRegistry registry;
     private final Function<Node, RoutingDecisions> decisions;
+    private final PageSchedule pages = new PageSchedule(System.nanoTime());
 
     /**
      * Creates a reporter for the given node.
@@ -64,7 +67,7 @@ public final class ClusterReporter {
     public @Nullable ServiceDescriptor service(String name) {
         return node.runningNode()
                 .map(this::describer)
-                .flatMap(it -> new ServiceDescriber(it, it.services()).service(name))
+                .flatMap(it -> new ServiceDescriber(it).service(name))
                 .orElse(null);
     }
 
@@ -90,35 +93,51 @@ public final class ClusterReporter {
         String version = changes + "-" + describer.version();
         boolean hasChanged = !version.equals(lastVersion);
         Map<String, List<InstanceDescriptor>> services = hasChanged ? describer.services() : null;
+        List<MemberDescriptor> members = hasChanged ? describer.members() : null;
+        List<FiguresDescriptor> figures = describer.figures();
+        int described = figures.size()
+                + (members == null ? 0 : members.size())
+                + (services == null
+                        ? 0
+                        : services.values().stream().mapToInt(List::size).sum());
+        boolean isPage = diagnoses && lastVersion != null;
         return new ClusterDescriptor(
                 Instant.ofEpochMilli(System.currentTimeMillis()),
                 version,
                 node.cluster(),
                 SelfDescriptor.of(running),
                 running.diagnostics().problems(),
-                hasChanged ? describer.members() : null,
+                members,
                 services,
-                services != null ? new ServiceDescriber(describer, services).absent() : null,
+                services != null ? new ServiceDescriber(describer).absent(services) : null,
                 hasChanged ? EventDescriptor.listOf(running.history().entries()) : null,
                 hasChanged ? running.diagnostics().counters() : null,
-                describer.figures(),
+                figures,
                 settings,
                 diagnosis != null ? diagnosis.problems() : null,
-                diagnosis != null ? diagnosis.callGraph() : null);
+                diagnosis != null ? diagnosis.callGraph() : null,
+                isPage
+                        ? pages.pause(running.members().size(), described, System.nanoTime())
+                                .toMillis()
+                        : null);
     }
 
     private static Optional<Address> address(Node running, String text) {
-        Optional<Address> owner = running.members().stream()
-                .filter(member -> isNamed(member, text))
-                .max(Comparator.comparing(member -> member.status().isLive()))
-                .map(member -> member.id().address());
-        return owner.or(() -> {
-            try {
-                return Optional.of(Address.parse(text));
-            } catch (IllegalArgumentException e) {
-                return Optional.empty();
-            }
-        });
+        Optional<Address> parsed = parse(text);
+        return parsed.filter(it -> running.diagnostics().member(it).isPresent())
+                .or(() -> running.members().stream()
+                        .filter(member -> isNamed(member, text))
+                        .max(Comparator.comparing(member -> member.status().isLive()))
+                        .map(member -> member.id().address()))
+                .or(() -> parsed);
+    }
+
+    private static Optional<Address> parse(String text) {
+        try {
+            return Optional.of(Address.parse(text));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     private static boolean isNamed(Member member, String text) {

@@ -1,8 +1,11 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -12,26 +15,54 @@ import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 
 /**
- * The cache behind {@code withCaching()} in the supplier chain of one service. Unlike Spring's own, it is also emptied
- * whenever the catalog changes. Any change counts, because a supplier may look up other services. Thread-safe.
+ * The cache behind {@code withCaching()} in the supplier chain of one service. Unlike Spring's own, it follows the catalog.
+ * A supplier may look up other services, so any change empties it, with one exception: a result that has only instances of
+ * this service outlasts the changes of others for a moment. Thread-safe.
  */
 public final class SupplierCache implements LoadBalancerCacheManager, AopInfrastructureBean {
 
+    /** The age up to which a result outlasts the changes of other services. */
+    static final long OTHER_CHANGES_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private static final String NAME = "instances";
 
-    private final Supplier<?> catalog;
+    private final String service;
+    private final Supplier<Catalog> catalog;
     private final long maxAgeNanos;
     private final LongSupplier clock;
     private volatile @Nullable Contents contents;
 
-    private record Contents(Cache cache, Object catalog, long changedNanos, long expiryNanos) {}
+    private final class Contents extends ConcurrentMapCache {
+
+        final Catalog basis;
+        final long changedNanos;
+        final long createdNanos;
+        volatile boolean hasOnlyOwnInstances;
+
+        Contents(Catalog basis, long changedNanos, long createdNanos) {
+            super(NAME);
+            this.basis = basis;
+            this.changedNanos = changedNanos;
+            this.createdNanos = createdNanos;
+        }
+
+        @Override
+        public void put(Object key, @Nullable Object value) {
+            hasOnlyOwnInstances = value instanceof List<?> all
+                    && all.stream()
+                            .allMatch(it -> it instanceof GossipServiceInstance ours
+                                    && ours.getServiceId().equalsIgnoreCase(service));
+            super.put(key, value);
+        }
+    }
 
     /**
      * Creates an empty cache.
      *
      * @param catalog returns the same object until the catalog changes
      */
-    public SupplierCache(Supplier<?> catalog, Duration maxAge, LongSupplier clock) {
+    public SupplierCache(String service, Supplier<Catalog> catalog, Duration maxAge, LongSupplier clock) {
+        this.service = service;
         this.catalog = catalog;
         this.clock = clock;
         maxAgeNanos = maxAge.toNanos();
@@ -41,23 +72,27 @@ public final class SupplierCache implements LoadBalancerCacheManager, AopInfrast
     @Override
     public Cache getCache(String name) {
         Contents last = contents;
-        Object latest = catalog.get();
+        Catalog latest = catalog.get();
         long now = clock.getAsLong();
         if (last == null) {
             return renew(latest, now - maxAgeNanos, now);
         }
-        if (latest != last.catalog) {
-            return renew(latest, now, now);
-        }
-        return now - last.expiryNanos < 0 ? last.cache : renew(latest, last.changedNanos, now);
-    }
-
-    private Cache renew(Object latest, long changedNanos, long now) {
-        Cache cache = new ConcurrentMapCache(NAME);
         // A lookup that began before a change may store its result afterwards, so the sooner
         // after a change a result is stored, the sooner it expires.
-        contents = new Contents(cache, latest, changedNanos, now + Math.min(maxAgeNanos, now - changedNanos));
-        return cache;
+        long lifeNanos = Math.min(maxAgeNanos, last.createdNanos - last.changedNanos);
+        if (latest != last.basis) {
+            if (!last.hasOnlyOwnInstances || !latest.all(service).equals(last.basis.all(service))) {
+                return renew(latest, now, now);
+            }
+            lifeNanos = Math.min(lifeNanos, OTHER_CHANGES_NANOS);
+        }
+        return now - last.createdNanos < lifeNanos ? last : renew(latest, last.changedNanos, now);
+    }
+
+    private Cache renew(Catalog latest, long changedNanos, long now) {
+        Contents next = new Contents(latest, changedNanos, now);
+        contents = next;
+        return next;
     }
 
     @Override

@@ -9,7 +9,7 @@ import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.report.calls.Snapshot;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+import io.gossipdiscovery.spring.internal.discovery.ServiceInstances;
 import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
 import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.Choice;
 import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.LoadBalancer;
@@ -150,7 +150,8 @@ public final class ServiceBalancer {
     }
 
     private List<Candidate<ServiceInstance>> candidatesOf(Selection selection) {
-        return selection.candidates(GossipServiceInstance::new);
+        return selection.candidates(ServiceInstances.reusing(
+                candidates.stream().map(Candidate::instance).toList()));
     }
 
     private void updateFallback(Catalog catalog) {

@@ -10,6 +10,7 @@ import io.gossipdiscovery.spring.internal.loadbalancer.Balancers;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.properties.FallbackTemplate;
 import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.LoadBalancer;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -54,6 +55,11 @@ public final class ServiceBalancers implements Balancers {
      */
     public Optional<ServiceBalancer> balancer(String service) {
         return Optional.ofNullable(balancers.get(service));
+    }
+
+    @Override
+    public List<String> services() {
+        return List.copyOf(balancers.keySet());
     }
 
     @Override
