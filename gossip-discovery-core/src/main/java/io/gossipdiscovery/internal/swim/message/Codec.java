@@ -239,13 +239,13 @@ public final class Codec {
         return text(value, Limits.NAME_BYTES).intern();
     }
 
-    /** Reads or writes a map of strings, such as the labels of a node. */
+    /** Reads or writes a map of strings, such as the labels of a node. They are interned, because a service's instances share most of them. */
     public SortedMap<String, String> texts(SortedMap<String, String> value) {
         SortedMap<String, String> copy = new TreeMap<>();
         Iterator<Map.Entry<String, String>> entries = value.entrySet().iterator();
         for (long left = varint(value.size()); left > 0; left--) {
             Map.Entry<String, String> entry = isReading ? Map.entry("", "") : entries.next();
-            copy.put(name(entry.getKey()), text(entry.getValue(), Limits.METADATA_BYTES));
+            copy.put(name(entry.getKey()), text(entry.getValue(), Limits.METADATA_BYTES).intern());
         }
         return copy;
     }
