@@ -18,14 +18,16 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,8 +38,9 @@ import org.jspecify.annotations.Nullable;
 public final class ClientCatalog {
 
     /** The order that {@link io.gossipdiscovery.catalog.Catalog#all} promises. */
-    private static final Comparator<CatalogEntry> ORDER =
-            Comparator.comparing((CatalogEntry it) -> !it.isRegistered()).thenComparing(CatalogEntry::node);
+    private static final Comparator<CatalogEntry> ORDER = Comparator.comparing((CatalogEntry it) -> !it.isRegistered())
+            .thenComparing(CatalogEntry::node)
+            .thenComparing(it -> it.instance().id());
 
     /** For this time after an answer and its pause, another seed takes over only if it is better. */
     private static final Duration LOYALTY = Duration.ofSeconds(5);
@@ -71,6 +74,7 @@ public final class ClientCatalog {
     private Standing standing = Standing.ALONE;
     private @Nullable Long loyalUntilNanos;
     private Set<Id> doubted = Set.of();
+
     private CatalogSnapshot catalog = CatalogSnapshot.empty();
 
     /**
@@ -112,24 +116,22 @@ public final class ClientCatalog {
 
     /** Applies the answer to the latest {@link #request}. Returns false if the client keeps following another seed. */
     public boolean apply(CatalogUpdate update, long nowNanos) {
+        Set<Id> touched = new LinkedHashSet<>(doubted);
         boolean isSame = update.changed().isEmpty() && update.seed().equals(seed) && update.hasPeer() && isTrusted();
-        if (!isSame && !follow(update, nowNanos)) {
+        if (!isSame && !follow(update, touched, nowNanos)) {
             return false;
         }
         loyalUntilNanos = nowNanos + LOYALTY.plus(update.pause()).toNanos();
-        if (!isSame || !doubted.isEmpty()) {
-            checkPorts(nowNanos);
-            list(nowNanos);
-        }
+        checkPorts(touched, nowNanos);
+        list(touched, nowNanos);
         return true;
     }
 
-    private boolean follow(CatalogUpdate update, long nowNanos) {
+    /** Adds the instances whose entries may change to {@code touched}. */
+    private boolean follow(CatalogUpdate update, Set<Id> touched, long nowNanos) {
         List<Bucket> next = new ArrayList<>(buckets);
         update.changed().forEach(it -> next.set(it.index(), it));
-        List<CatalogEntry> latest =
-                next.stream().flatMap(it -> it.entries().stream()).toList();
-        Standing ofUpdate = standingOf(update, latest);
+        Standing ofUpdate = standingOf(update, next);
         // Seeds behind a load balancer answer in turn, and the list must not alternate with them.
         boolean isLoyal = loyalUntilNanos != null
                 && nowNanos - loyalUntilNanos < 0
@@ -137,76 +139,103 @@ public final class ClientCatalog {
         if (isLoyal && ofUpdate != Standing.TRUSTED && ofUpdate.compareTo(standing) <= 0) {
             return false;
         }
+        // While the same seed stays trusted, its other buckets have nothing new to say.
+        boolean isSteady = update.seed().equals(seed) && isTrusted() && ofUpdate == standing;
+        Set<Id> absent = new LinkedHashSet<>(isSteady ? doubted : instances.keySet());
+        if (isSteady) {
+            absent.removeIf(it -> !Objects.requireNonNull(instances.get(it)).isMissing);
+            update.changed().forEach(it -> buckets.get(it.index()).entries().forEach(old -> absent.add(Id.of(old))));
+        }
         buckets = next;
         seed = update.seed();
         standing = ofUpdate;
-        merge(update, latest);
+        entriesOf(isSteady ? update.changed() : next).forEach(it -> {
+            absent.remove(Id.of(it));
+            if (merge(it, update.seed())) {
+                touched.add(Id.of(it));
+            }
+        });
+        touched.addAll(absent);
+        removeEnded(absent, update);
         return true;
     }
 
     /** Having a peer is not enough for a new seed, because seeds that restart together find each other first. */
-    private Standing standingOf(CatalogUpdate update, List<CatalogEntry> latest) {
-        if (!update.hasPeer()) {
-            return Standing.ALONE;
+    private Standing standingOf(CatalogUpdate update, List<Bucket> latest) {
+        if (!update.hasPeer() || !update.isNew()) {
+            return update.hasPeer() ? Standing.TRUSTED : Standing.ALONE;
         }
         Set<NodeId> known = instances.values().stream()
                 .filter(it -> it.isOfCluster)
                 .map(it -> it.entry.node())
                 .collect(Collectors.toSet());
-        boolean isOfCluster =
-                !update.isNew() || known.isEmpty() || latest.stream().anyMatch(it -> known.contains(it.node()));
+        boolean isOfCluster = known.isEmpty() || entriesOf(latest).anyMatch(it -> known.contains(it.node()));
         return isOfCluster ? Standing.TRUSTED : Standing.NEW;
     }
 
-    private void merge(CatalogUpdate update, List<CatalogEntry> latest) {
-        Set<Id> listed = new HashSet<>();
-        Set<Address> processes = new HashSet<>(Set.of(update.seed().address()));
-        Set<Target> ports = new HashSet<>();
-        for (CatalogEntry entry : latest) {
-            listed.add(Id.of(entry));
-            ClientInstance it = instances.computeIfAbsent(Id.of(entry), id -> {
-                calls.find(entry.instance().service())
-                        .ifPresent(answers -> answers.replaced(Target.of(entry.instance())));
-                return new ClientInstance(entry, update.seed());
-            });
-            it.isOfCluster |= isTrusted();
-            boolean isConfirmed = entry.isRegistered() && !entry.state().mayHaveStopped();
-            // What a lonely seed last heard of another node may be older than what the client knows.
-            it.isMissing = !isTrusted() && !isConfirmed && !it.source.equals(update.seed());
-            if (!it.isMissing) {
-                it.entry = entry;
-                it.source = update.seed();
-                it.isLost = !isConfirmed;
-            }
-            if (isConfirmed) {
-                processes.add(entry.node().address());
-                ports.add(Target.of(entry.instance()));
-            }
-        }
-        Set<NodeId> lost = Set.copyOf(update.lost());
-        instances.entrySet().removeIf(each -> {
-            if (listed.contains(each.getKey())) {
-                return false;
-            }
-            ClientInstance it = each.getValue();
-            NodeId node = it.entry.node();
-            // A live node lists all of its instances, and no two programs share a port.
-            boolean isReplaced = processes.contains(node.address())
-                    || (it.entry.instance().port() != 0 && ports.contains(Target.of(it.entry.instance())));
-            it.isLost |= lost.contains(node);
-            boolean hasLeft = !it.isLost;
-            boolean isKnown = isTrusted() || it.source.equals(update.seed());
-            it.isMissing = true;
-            return isReplaced
-                    || (isKnown
-                            && (hasLeft
-                                    || !it.entry.isUp()
-                                    || !it.entry.instance().canBeProbed()));
-        });
+    private static Stream<CatalogEntry> entriesOf(List<Bucket> buckets) {
+        return buckets.stream().flatMap(it -> it.entries().stream());
     }
 
-    private void checkPorts(long nowNanos) {
-        List<ClientInstance> due = instances.values().stream()
+    private static boolean isConfirmed(CatalogEntry entry) {
+        return entry.isRegistered() && !entry.state().mayHaveStopped();
+    }
+
+    /** Takes over an entry of the seed, and returns whether that is news. */
+    private boolean merge(CatalogEntry entry, NodeId from) {
+        ClientInstance it = instances.get(Id.of(entry));
+        boolean isNews = it == null || !it.entry.equals(entry);
+        if (it == null) {
+            calls.find(entry.instance().service()).ifPresent(answers -> answers.replaced(Target.of(entry.instance())));
+            it = new ClientInstance(entry, from);
+            instances.put(Id.of(entry), it);
+        }
+        it.isOfCluster |= isTrusted();
+        // What a lonely seed last heard of another node may be older than what the client knows.
+        it.isMissing = !isTrusted() && !isConfirmed(entry) && !it.source.equals(from);
+        if (!it.isMissing) {
+            it.entry = entry;
+            it.source = from;
+            it.isLost = !isConfirmed(entry);
+        }
+        return isNews || it.isDoubted();
+    }
+
+    /** Marks the instances that the seed lacks as missing, and removes those that have certainly ended. */
+    private void removeEnded(Set<Id> absent, CatalogUpdate update) {
+        Set<NodeId> lost = Set.copyOf(update.lost());
+        List<CatalogEntry> kept = new ArrayList<>();
+        for (Id id : absent) {
+            ClientInstance it = Objects.requireNonNull(instances.get(id));
+            it.isLost |= lost.contains(id.node);
+            it.isMissing = true;
+            boolean isKnown = isTrusted() || it.source.equals(update.seed());
+            if (isKnown
+                    && (!it.isLost || !it.entry.isUp() || !it.entry.instance().canBeProbed())) {
+                instances.remove(id);
+            } else {
+                kept.add(it.entry);
+            }
+        }
+        if (kept.isEmpty()) {
+            return;
+        }
+        // A live node lists all of its instances, and no two programs share a port.
+        Set<Address> processes = new HashSet<>(Set.of(update.seed().address()));
+        Set<Target> ports = new HashSet<>();
+        entriesOf(buckets).filter(ClientCatalog::isConfirmed).forEach(it -> {
+            processes.add(it.node().address());
+            ports.add(Target.of(it.instance()));
+        });
+        kept.stream()
+                .filter(it -> processes.contains(it.node().address())
+                        || (it.instance().port() != 0 && ports.contains(Target.of(it.instance()))))
+                .forEach(it -> instances.remove(Id.of(it)));
+    }
+
+    private void checkPorts(Set<Id> touched, long nowNanos) {
+        List<ClientInstance> due = touched.stream()
+                .flatMap(it -> Stream.ofNullable(instances.get(it)))
                 .filter(it -> it.needsCheck(calls, nowNanos))
                 .sorted(Comparator.comparingLong(it -> -it.checkAgeNanos(nowNanos)))
                 .limit(MAX_CHECKS)
@@ -220,21 +249,25 @@ public final class ClientCatalog {
         }
     }
 
-    private void list(long nowNanos) {
-        List<CatalogEntry> entries = new ArrayList<>();
-        instances.values().removeIf(it -> {
-            Optional<CatalogEntry> entry = it.decide(isTrusted(), calls, nowNanos);
-            entry.ifPresent(entries::add);
-            return entry.isEmpty();
-        });
-        doubted = instances.values().stream()
-                .filter(ClientInstance::isDoubted)
-                .map(it -> Id.of(it.entry))
-                .collect(Collectors.toSet());
-        Map<String, List<CatalogEntry>> services = new HashMap<>(entries.stream()
-                .sorted(ORDER)
-                .collect(Collectors.groupingBy(it -> key(it.instance().service()), Collectors.toUnmodifiableList())));
-        catalog.services().forEach(it -> services.putIfAbsent(key(it), List.of()));
+    /** Builds the services of the touched instances again. */
+    private void list(Set<Id> touched, long nowNanos) {
+        Map<String, List<CatalogEntry>> services = new HashMap<>();
+        Set<Id> stillDoubted = new LinkedHashSet<>();
+        for (Id id : touched) {
+            List<CatalogEntry> entries = services.computeIfAbsent(
+                    id.instance.service(),
+                    name -> catalog.all(name).stream()
+                            .filter(it -> !touched.contains(Id.of(it)))
+                            .collect(Collectors.toCollection(ArrayList::new)));
+            ClientInstance it = instances.get(id);
+            Optional<CatalogEntry> entry = it == null ? Optional.empty() : it.decide(isTrusted(), calls, nowNanos);
+            entry.ifPresentOrElse(entries::add, () -> instances.remove(id));
+            if (it != null && entry.isPresent() && it.isDoubted()) {
+                stillDoubted.add(id);
+            }
+        }
+        doubted = stillDoubted;
+        services.replaceAll((name, entries) -> entries.stream().sorted(ORDER).toList());
         services.entrySet().removeIf(it -> it.getValue().equals(catalog.all(it.getKey())));
         catalog = catalog.with(services);
     }
@@ -246,9 +279,5 @@ public final class ClientCatalog {
                 members -> Set.of(),
                 it -> doubted.contains(Id.of(it)) ? PingReply.OVERDUE : PingReply.RECEIVED,
                 nowNanos);
-    }
-
-    private static String key(String service) {
-        return service.toLowerCase(Locale.ROOT);
     }
 }

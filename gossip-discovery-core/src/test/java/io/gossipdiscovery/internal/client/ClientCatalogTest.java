@@ -2,6 +2,7 @@ package io.gossipdiscovery.internal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
 import io.gossipdiscovery.internal.catalog.AnswerTracker;
@@ -16,6 +17,7 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.NodeId;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,7 +26,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -74,6 +78,37 @@ class ClientCatalogTest {
         assertThat(client.catalog().all("even")).isSameAs(before.all("even"));
         assertThat(client.catalog().changedSince(before)).containsExactly("odd");
         assertThat(client.catalog().services()).containsExactly("Even");
+    }
+
+    @Test
+    void anAnswerCostsInProportionToItsChangedBuckets() {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        Map<Integer, List<CatalogEntry>> all = IntStream.range(0, 6400)
+                .mapToObj(it -> new CatalogEntry(
+                        new NodeId(Address.v4(0x0a000000 + it, 7946), 1),
+                        Instance.of("service-" + it / 4, "id-" + it, "host", 80 + it),
+                        InstanceState.UP,
+                        true,
+                        false,
+                        false))
+                .collect(Collectors.groupingBy(Bucket::indexOf));
+        List<Bucket> whole = all.entrySet().stream()
+                .map(it -> Bucket.of(it.getKey(), it.getValue()))
+                .toList();
+        Bucket first = whole.get(0);
+        List<Bucket> change = List.of(Bucket.of(
+                first.index(), first.entries().subList(1, first.entries().size())));
+
+        long[] bytes = Stream.of(whole, change, List.of(first))
+                .mapToLong(changed -> {
+                    long before = threads.getCurrentThreadAllocatedBytes();
+                    client.apply(new CatalogUpdate(OLD.id, true, false, Duration.ZERO, changed, lost), nowNanos);
+                    return threads.getCurrentThreadAllocatedBytes() - before;
+                })
+                .toArray();
+
+        assertThat(listed()).hasSize(6400);
+        assertThat(bytes[2]).isLessThan(bytes[0] / 50);
     }
 
     @Test
