@@ -1,19 +1,20 @@
 package io.gossipdiscovery.spring.migration;
 
+import io.gossipdiscovery.internal.common.ListChange;
 import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.spring.spi.RegistryMerger;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.cloud.client.ServiceInstance;
 
@@ -57,32 +58,62 @@ final class InstanceLifetimes {
     private final Map<Key, String> listed = Collections.synchronizedMap(new LruMap<>(MAX_INSTANCES));
 
     /** The instances of live members, by address. */
-    private volatile Map<String, List<Instance>> owners = Map.of();
+    private final Map<String, List<Instance>> owners = new ConcurrentHashMap<>();
+
+    private List<Member> members = List.of();
 
     /**
      * Records which instances have appeared or disappeared, given the current members.
      *
      * @param startNanos when this node began to watch the members
      */
-    void update(List<Member> members, long startNanos, long nowNanos) {
+    void update(List<Member> latest, long startNanos, long nowNanos) {
+        ListChange<Member> change = ListChange.between(members, latest);
+        members = latest;
+        // Adding comes first, so that a reader never misses an instance that stays.
         Set<Key> current = new HashSet<>();
-        for (Member member : members) {
-            for (Instance instance : member.instances()) {
-                String id = instance.metadata().get(RegistryMerger.ID_KEY);
-                if (id != null && member.status().isLive()) {
-                    Key key = new Key(instance.service(), id);
-                    boolean isOld = nowNanos - startNanos < JOIN_NANOS && instance.status() != InstanceStatus.STARTING;
-                    current.add(key);
-                    listed.put(key, InstanceMatcher.address(instance.host(), instance.port()));
-                    live.putIfAbsent(key, new Seen(isOld, nowNanos));
-                }
+        for (Instance it : instancesOf(change.after())) {
+            owners.merge(
+                    addressOf(it),
+                    List.of(it),
+                    (old, added) -> Stream.concat(old.stream(), added.stream()).toList());
+            remember(it).ifPresent(key -> {
+                boolean isOld = nowNanos - startNanos < JOIN_NANOS && it.status() != InstanceStatus.STARTING;
+                current.add(key);
+                live.putIfAbsent(key, new Seen(isOld, nowNanos));
+            });
+        }
+        for (Instance it : instancesOf(change.before())) {
+            owners.computeIfPresent(addressOf(it), (address, old) -> {
+                List<Instance> others = new ArrayList<>(old);
+                others.remove(it);
+                return others.isEmpty() ? null : others;
+            });
+            if (keyOf(it).filter(key -> !current.contains(key)).isPresent()) {
+                remember(it).ifPresent(live::remove);
             }
         }
-        live.keySet().retainAll(current);
-        owners = members.stream()
+    }
+
+    private static List<Instance> instancesOf(List<Member> members) {
+        return members.stream()
                 .filter(it -> it.status().isLive())
                 .flatMap(it -> it.instances().stream())
-                .collect(Collectors.groupingBy(it -> InstanceMatcher.address(it.host(), it.port())));
+                .toList();
+    }
+
+    private static String addressOf(Instance instance) {
+        return InstanceMatcher.address(instance.host(), instance.port());
+    }
+
+    private static Optional<Key> keyOf(Instance instance) {
+        return Optional.ofNullable(SharedInstanceId.of(instance)).map(id -> new Key(instance.service(), id));
+    }
+
+    private Optional<Key> remember(Instance instance) {
+        Optional<Key> key = keyOf(instance);
+        key.ifPresent(it -> listed.put(it, addressOf(instance)));
+        return key;
     }
 
     /**
