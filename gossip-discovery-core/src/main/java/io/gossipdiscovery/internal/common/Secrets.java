@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.common;
 
+import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -24,13 +25,22 @@ public final class Secrets {
     private static final Pattern SECRET_VALUE =
             Pattern.compile(NAME + "=[^&;]|//(?:[^/:\\s\\[]*+:(?!\\d+/)\\S*|[^/\\s]+)@|jdbc:oracle:\\w+:[^@]++@");
 
+    /** A large cluster has the same few names thousands of times. */
+    private static final Map<String, Boolean> IS_SECRET_NAME = Collections.synchronizedMap(new LruMap<>(1024));
+
     private Secrets() {}
 
     /** Returns a sorted copy in which each value with a secret is replaced by asterisks. */
     public static Map<String, String> mask(Map<String, String> entries) {
         Map<String, String> masked = new TreeMap<>(entries);
-        masked.replaceAll((name, value) ->
-                SECRET_NAME.matcher(name).find() || SECRET_VALUE.matcher(value).find() ? MASK : value);
+        masked.replaceAll((name, value) -> isSecret(name, value) ? MASK : value);
         return masked;
+    }
+
+    private static boolean isSecret(String name, String value) {
+        boolean mayHaveSecret = value.indexOf('=') >= 0 || value.indexOf('@') >= 0;
+        return IS_SECRET_NAME.computeIfAbsent(
+                        name, it -> SECRET_NAME.matcher(it).find())
+                || (mayHaveSecret && SECRET_VALUE.matcher(value).find());
     }
 }

@@ -19,9 +19,9 @@ final class PageSchedule {
     /** The share of this time may be saved up, so that the few changes of a crash delay no page. */
     private static final Duration SAVED = Duration.ofSeconds(20);
 
-    private static final long NANOS_PER_REQUEST = 1_000_000;
-    private static final long NANOS_PER_MEMBER = 300;
-    private static final long NANOS_PER_DESCRIPTION = 6_000;
+    private static final long NANOS_PER_REQUEST = 2_000_000;
+    private static final long NANOS_PER_MEMBER = 400;
+    private static final long NANOS_PER_DESCRIPTION = 7_000;
 
     /** The time by which the share has paid for all answers so far. */
     private long paidNanos;

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,9 @@ public final class SupplierCache implements LoadBalancerCacheManager, AopInfrast
     private final LongSupplier clock;
     private volatile @Nullable Contents contents;
 
+    /** The number of misses whose results have not been stored. */
+    private final AtomicInteger lookups = new AtomicInteger();
+
     private final class Contents extends ConcurrentMapCache {
 
         final Catalog basis;
@@ -47,12 +51,22 @@ public final class SupplierCache implements LoadBalancerCacheManager, AopInfrast
         }
 
         @Override
+        protected @Nullable Object lookup(Object key) {
+            Object value = super.lookup(key);
+            if (!(value instanceof List<?> all) || all.isEmpty()) {
+                lookups.incrementAndGet();
+            }
+            return value;
+        }
+
+        @Override
         public void put(Object key, @Nullable Object value) {
             hasOnlyOwnInstances = value instanceof List<?> all
                     && all.stream()
                             .allMatch(it -> it instanceof GossipServiceInstance ours
                                     && ours.getServiceId().equalsIgnoreCase(service));
             super.put(key, value);
+            lookups.updateAndGet(it -> Math.max(0, it - 1));
         }
     }
 
@@ -77,12 +91,12 @@ public final class SupplierCache implements LoadBalancerCacheManager, AopInfrast
         if (last == null) {
             return renew(latest, now - maxAgeNanos, now);
         }
-        // A lookup that began before a change may store its result afterwards, so the sooner
-        // after a change a result is stored, the sooner it expires.
+        // A lookup that was running during a change may store its result afterwards, so the sooner
+        // after such a change a result is stored, the sooner it expires.
         long lifeNanos = Math.min(maxAgeNanos, last.createdNanos - last.changedNanos);
         if (latest != last.basis) {
             if (!last.hasOnlyOwnInstances || !latest.all(service).equals(last.basis.all(service))) {
-                return renew(latest, now, now);
+                return renew(latest, lookups.get() > 0 ? now : last.changedNanos, now);
             }
             lifeNanos = Math.min(lifeNanos, OTHER_CHANGES_NANOS);
         }

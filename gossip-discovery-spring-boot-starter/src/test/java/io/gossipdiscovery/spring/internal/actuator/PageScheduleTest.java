@@ -37,11 +37,11 @@ class PageScheduleTest {
     }
 
     @Test
-    void theChangesOfACrashAmong500MembersDelayNoneOfTenPages() {
+    void theChangesOfACrashAmong500MembersDelayNoneOfEightPages() {
         PageSchedule schedule = new PageSchedule(0);
         for (int second = 0; second < 600; second++) {
             int described = second % 60 < 3 ? 1000 : 0;
-            for (int page = 0; page < 10; page++) {
+            for (int page = 0; page < 8; page++) {
                 assertThat(schedule.pause(
                                 500, described, Duration.ofSeconds(second).toNanos()))
                         .isEqualTo(PageSchedule.MIN_PAUSE);

@@ -35,8 +35,19 @@ class SupplierCacheTest {
     }
 
     @Test
-    void aChangeEmptiesTheCacheAndALateResultFromBeforeItExpiresSoon() {
+    void aChangeCausesOneLookup() {
         put("stock");
+        change("stock");
+        assertThat(isCached()).isFalse();
+        put("stock");
+
+        now = 30 * SECOND;
+        assertThat(isCached()).isTrue();
+    }
+
+    @Test
+    void aLateResultFromBeforeAChangeExpiresSoon() {
+        assertThat(isCached()).isFalse();
         change("stock");
         assertThat(isCached()).isFalse();
         now = 5;
