@@ -30,12 +30,14 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -70,13 +72,14 @@ final class StandIns implements Outbox, AutoCloseable {
     private final DatagramSocket udp = new DatagramSocket(PORT);
     private final ServerSocket tcp = new ServerSocket(PORT, 1024);
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final ScheduledExecutorService prober = Executors.newSingleThreadScheduledExecutor();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final Map<String, List<Packet>> answers = new ConcurrentHashMap<>();
-    private final AtomicLong packets = new AtomicLong();
+    private final Queue<Runnable> ownAcks = new ArrayDeque<>();
+private final AtomicLong packets = new AtomicLong();
     private StandIn addressed;
     private volatile @Nullable NodeId application;
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the probes end with the executor
+    @SuppressWarnings("FutureReturnValueIgnored") // the tasks end with the timer
     StandIns(Shape shape, Setup setup) throws IOException {
         Map<String, String> labels = setup == Setup.CALLS ? Map.of(CallsModule.LABEL, "true") : Map.of();
         members = IntStream.range(0, shape.members())
@@ -96,7 +99,8 @@ final class StandIns implements Outbox, AutoCloseable {
         udp.setReceiveBufferSize(4 << 20);
         inBackground(this::receiveUdp);
         inBackground(this::acceptTcp);
-        prober.scheduleAtFixedRate(this::probe, 1, 1, TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(this::probe, 1, 1, TimeUnit.SECONDS);
+timer.scheduleWithFixedDelay(this::advance, 0, 10, TimeUnit.MILLISECONDS);
     }
 
     /** Returns the number of packets that all stand-ins have received. */
@@ -149,6 +153,14 @@ final class StandIns implements Outbox, AutoCloseable {
     private synchronized void probe() {
         StandIn from = members.get(ThreadLocalRandom.current().nextInt(members.size()));
         send(TransportKind.UDP, from, new Message.Ping(System.nanoTime(), swim.viewHash(), 0), List.of());
+    }
+
+    private synchronized void advance() {
+        addressed = members.get(0);
+        swim.advance(System.nanoTime());
+        for (Runnable ack = ownAcks.poll(); ack != null; ack = ownAcks.poll()) {
+            ack.run();
+        }
     }
 
     private void receiveUdp() throws IOException {
@@ -282,11 +294,14 @@ final class StandIns implements Outbox, AutoCloseable {
         return writer.finish();
     }
 
-    private void forward(TransportKind transport, Address to, ByteBuffer bytes) {
-        if (to.equals(APPLICATION)) {
-            Packet packet = reader.read(transport, to, bytes);
-            send(transport, addressed, packet.message(), packet.rumors());
-        }
+    /** Passes a packet of the protocol on to the application. Its pings to stand-ins are answered later, as it is not reentrant. */
+private void forward(TransportKind transport, Address to, ByteBuffer bytes) {
+Packet packet = reader.read(transport, to, bytes);
+if (to.equals(APPLICATION)) { send(transport, addressed, packet.message(), packet.rumors()); } else if (packet.message() instanceof Message.Ping ping) {
+Message ack = new Message.Ack(ping.sequence(), ping.viewHash(), 1);
+ByteBuffer reply = encode(new NodeId(to, packet.targetGeneration()), firstGeneration, ack, List.of());
+ownAcks.add(() -> swim.receive(System.nanoTime(), transport, to, reply));
+}
     }
 
     @Override
@@ -300,7 +315,9 @@ final class StandIns implements Outbox, AutoCloseable {
     }
 
     @Override
-    public void openLifeline(Address to, ByteBuffer packet) {}
+    public void openLifeline(Address to, ByteBuffer packet) {
+sendTcp(to, packet);
+}
 
     @Override
     public void closeLifeline(Address to) {}
@@ -321,7 +338,7 @@ final class StandIns implements Outbox, AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        prober.shutdownNow();
+        timer.shutdownNow();
         udp.close();
         tcp.close();
         threads.shutdown();
