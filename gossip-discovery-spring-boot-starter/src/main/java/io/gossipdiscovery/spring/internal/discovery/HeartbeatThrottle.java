@@ -3,9 +3,7 @@ package io.gossipdiscovery.spring.internal.discovery;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.Router;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Executor;
 
 /**
@@ -23,10 +21,6 @@ final class HeartbeatThrottle {
     private final Runnable heartbeat;
 
     private CatalogSnapshot seen = CatalogSnapshot.empty();
-
-    /** The instances of each service in {@link #seen}. Selecting them again would displace the router's latest selection. */
-    private final Map<String, List<CatalogEntry>> listed = new HashMap<>();
-
     private long count;
     private boolean isPausing;
     private boolean isPostponed;
@@ -45,11 +39,9 @@ final class HeartbeatThrottle {
 
     /** Reports a change of the catalog, whose heartbeat is postponed only if it may wait. */
     void changed(CatalogSnapshot latest, boolean mayWait) {
-        boolean mayLackRoute = false;
-        for (String service : latest.changedSince(seen)) {
-            mayLackRoute |= mayLackRoute(service, latest);
-        }
-        isPostponed = mayWait && isPausing && !mayLackRoute;
+        isPostponed = mayWait
+                && isPausing
+                && latest.namesOf(latest.changedSince(seen)).stream().noneMatch(it -> mayLackRoute(it, latest));
         seen = latest;
         if (!isPostponed) {
             publish();
@@ -62,9 +54,15 @@ final class HeartbeatThrottle {
      * gateway reads the instances at a moment of its own choice, and drops the route if it finds none.
      */
     private boolean mayLackRoute(String service, CatalogSnapshot latest) {
-        List<CatalogEntry> before = listed.getOrDefault(service, List.of());
+        // In a rollout, one healthy instance that has not changed settles the question without routing the service.
+        if (seen.all(service).stream()
+                .filter(router::isAlwaysCalled)
+                .limit(3)
+                .anyMatch(old -> latest.all(service).stream().anyMatch(it -> it == old))) {
+            return false;
+        }
+        List<CatalogEntry> before = router.select(seen, service).entries();
         List<CatalogEntry> now = router.select(latest, service).entries();
-        listed.compute(service, (name, old) -> now.isEmpty() ? null : now);
         // A watcher skips snapshots while it is busy. Each change of an instance replaces its entry, so an entry
         // that is still the same object shows that the skipped snapshots had an instance too.
         boolean mayHaveMissedGap = latest.version() > seen.version() + 1
