@@ -22,24 +22,21 @@ final class CommandLines {
 
     private CommandLines() {}
 
+    /** Starts the command line as the guide does, but with the heap of its image. */
     static void gossip(Deployment deployment, Results results) throws IOException, InterruptedException {
-        for (String arguments : List.of(
-                "members", "services", "wait " + Shape.CALLED, "explain " + Shape.CALLED, "reach", "settings")) {
-            // The heap is that of the image.
+        String jar = System.getProperty("bench.cli");
+        Path archive = Files.createTempFile("gossip", ".jsa");
+        ChildProcess.runOrFail("", List.of(ChildProcess.java(), "-XX:ArchiveClassesAtExit=" + archive, "-jar", jar, "--help"));
+        for (String arguments : List.of("members", "services", "wait " + Shape.CALLED, "explain " + Shape.CALLED, "reach", "settings")) {
             ProcessBuilder command = new ProcessBuilder(
-                    ChildProcess.java(),
-                    "-Xmx192m",
-                    "-XX:+ExitOnOutOfMemoryError",
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-jar",
-                    System.getProperty("bench.cli"),
-                    "--seed=" + StandIns.APPLICATION);
+                    ChildProcess.java(), "-Xmx192m", "-XX:+ExitOnOutOfMemoryError", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+                    "-XX:SharedArchiveFile=" + archive, "-jar", jar, "--seed=" + StandIns.APPLICATION);
             command.command().addAll(List.of(arguments.split(" ")));
             command.environment().put("GOSSIP_DISCOVERY_SECURITY_KEY", StandIns.KEY);
             deployment.standIns.forgetAnswers();
             run("gossip " + arguments, command, Setup.STARTER, deployment.shape, results);
         }
+        Files.delete(archive);
     }
 
     /** Consul's server has the members as nodes of its catalog, because they do not speak its gossip. */

@@ -4,14 +4,10 @@ import io.gossipdiscovery.internal.client.SeedPoller;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,7 +15,6 @@ import java.util.stream.Stream;
 final class Measurements {
     private static final int WINDOW_SECONDS = 4;
     private static final String FIFTY_A_SECOND = " 150 PT0.02S";
-    private static final Pattern VERSION = Pattern.compile("\"version\":\"([^\"]*)\"");
 
     private final Deployment deployment;
     private final Results results;
@@ -173,42 +168,36 @@ final class Measurements {
         add(what, mean, ", sends " + Results.size(length[0]));
     }
 
-    /** Sends the requests of {@code refresh.js}. The pages take turns, evenly spread over each second. */
-    private void pages(String what, int pages) throws Exception {
-        String[] versions = new String[pages];
-        Arrays.fill(versions, "");
-        poll(versions, 0);
+    /** Measures whole pauses of the pages, once the node has spent the CPU time that it had saved up for them. */
+    private void pages(String what, int count) throws Exception {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(WINDOW_SECONDS);
+        Duration pause;
+        do {
+            pause = new OpenPage(deployment).poll();
+        } while (pause.equals(OpenPage.USUAL_PAUSE) && System.nanoTime() < end);
+        List<OpenPage> pages = Stream.generate(() -> new OpenPage(deployment)).limit(count).toList();
+        for (OpenPage page : pages) {
+            page.poll();
+        }
+        OpenPage.awaitNext(pages);
         long start = System.nanoTime();
-        long[] bytes = {0};
+        long bytes = CommandLines.loopbackBytes();
         Cost cost = deployment.costOf(() -> {
-            for (int i = 0; System.nanoTime() - start < TimeUnit.SECONDS.toNanos(WINDOW_SECONDS); i++) {
-                versions[i % pages] = i < pages ? versions[0] : versions[i % pages];
-                bytes[0] += poll(versions, i % pages);
-                Thread.sleep(1000 / pages);
+            for (OpenPage page = OpenPage.awaitNext(pages); System.nanoTime() - start < TimeUnit.SECONDS.toNanos(WINDOW_SECONDS); page = OpenPage.awaitNext(pages)) {
+                page.poll();
             }
         });
         double seconds = (System.nanoTime() - start) / 1e9;
-        add(what, cost.per(seconds), ", sends " + Results.size(bytes[0] / seconds));
+        add(what, cost.per(seconds), ", traffic " + Results.size((CommandLines.loopbackBytes() - bytes) / seconds));
     }
 
-    private int poll(String[] versions, int page) throws IOException, InterruptedException {
-        byte[] body = deployment.get(
-                "gossip?diagnosis=true&version=" + URLEncoder.encode(versions[page], StandardCharsets.UTF_8));
-        Matcher version = VERSION.matcher(new String(body, 0, Math.min(body.length, 500), StandardCharsets.UTF_8));
-        if (!version.find()) {
-            throw new IOException("The report has no version");
-        }
-        versions[page] = version.group(1);
-        return body.length;
-    }
-
-    /** A node shares a survey's result for a while, so each request first waits for the last result to expire. */
+    /** A node shares a survey's result for five seconds, so the measured request waits for the last one to expire. */
     private void survey() throws Exception {
-        String[] version = {""};
-        poll(version, 0);
+        OpenPage page = new OpenPage(deployment);
+        page.poll();
         Thread.sleep(6_000);
         long packets = deployment.standIns.packets();
-        Cost cost = deployment.costOf(() -> poll(version, 0));
+        Cost cost = deployment.costOf(page::poll);
         add("a survey of calls", cost, ", " + (deployment.standIns.packets() - packets) + " packets");
     }
 

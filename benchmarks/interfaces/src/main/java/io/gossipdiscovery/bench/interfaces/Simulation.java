@@ -29,35 +29,33 @@ final class Simulation {
     static void run(int members) {
         Simulation it = new Simulation(members);
         SimCluster cluster = it.cluster;
-        it.phase("200 start in each second", () -> it.inTurn(0, members, START_PAUSE, cluster::start));
-        it.phase("10 idle seconds", () -> cluster.runFor(Duration.ofSeconds(10)));
-        it.phase("one change", () -> cluster.setInstances(SEEDS, List.of()));
-        it.phase("a rollout of " + RESTARTS, () -> {
-            it.inTurn(SEEDS, RESTARTS, RESTART_PAUSE, node -> {
-                cluster.leave(node);
-                cluster.in(DOWNTIME, () -> cluster.start(node));
-            });
-            cluster.runFor(DOWNTIME);
+        it.phase("200 start in each second", it.inTurn(0, members, START_PAUSE, cluster::start));
+        it.phase("10 idle seconds", Duration.ofSeconds(10));
+        cluster.setInstances(SEEDS, List.of());
+        it.phase("one change", Duration.ZERO);
+        Duration lastStop = it.inTurn(SEEDS, RESTARTS, RESTART_PAUSE, node -> {
+            cluster.leave(node);
+            cluster.in(DOWNTIME, () -> cluster.start(node));
         });
-        it.phase(
-                "a tenth stops replying",
-                () -> IntStream.range(members - members / 10, members).forEach(cluster::crash));
-        System.out.println("Live members declared dead: "
-                + cluster.detections().falseDeaths().size());
+        it.phase("a rollout of " + RESTARTS, lastStop.plus(DOWNTIME));
+        IntStream.range(members - members / 10, members).forEach(cluster::crash);
+        it.phase("a tenth stops replying", Duration.ZERO);
+        System.out.println("Live members declared dead: " + cluster.detections().falseDeaths().size());
     }
 
-    /** Returns at the time of the last action. */
-    private void inTurn(int first, int count, Duration pause, IntConsumer action) {
+    /** Schedules an action for each node, and returns the delay of the last. */
+    private Duration inTurn(int first, int count, Duration pause, IntConsumer action) {
         IntStream.range(0, count).forEach(i -> cluster.in(pause.multipliedBy(i), () -> action.accept(first + i)));
-        cluster.runFor(pause.multipliedBy(count - 1));
+        return pause.multipliedBy(count - 1);
     }
 
-    private void phase(String what, Runnable action) {
+    /** Runs the scheduled actions, which take this long, and continues until all nodes agree. */
+    private void phase(String what, Duration actions) {
         long bytes = sentBytes();
         Duration start = cluster.now();
         long realStart = System.nanoTime();
-        action.run();
-        Duration agreement = cluster.runUntil(cluster::converged, LIMIT);
+        Duration end = start.plus(actions);
+        Duration agreement = cluster.runUntil(() -> cluster.now().compareTo(end) > 0 && cluster.converged(), LIMIT).minus(actions);
         System.gc();
         System.out.printf(
                 "%d members, %s: all agree after %s more, %s in all; each sends %s; the simulation took %s and has %s%n",
