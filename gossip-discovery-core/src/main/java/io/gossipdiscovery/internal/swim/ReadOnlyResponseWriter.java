@@ -16,6 +16,9 @@ import java.util.List;
 
 /** Writes what this node knows into packets, for one request of a read-only client. */
 final class ReadOnlyResponseWriter {
+    /** The size of each part of a reply. Larger parts cost twice as much to copy and to encrypt. */
+    static final int PART_BYTES = 64 << 10;
+
     private final SwimContext context;
     private final MemberList members;
     private final Packet.Header request;
@@ -55,7 +58,7 @@ final class ReadOnlyResponseWriter {
     List<ByteBuffer> reply(byte[] content) {
         int start = 0;
         do {
-            int end = Math.min(content.length, start + Message.ReadResponse.MAX_BYTES);
+            int end = Math.min(content.length, start + PART_BYTES);
             byte[] part = Arrays.copyOfRange(content, start, end);
             packets.add(begin(new Message.ReadResponse(packets.size(), end == content.length, part))
                     .finish());

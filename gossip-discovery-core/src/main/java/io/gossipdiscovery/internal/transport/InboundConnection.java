@@ -57,15 +57,17 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
             return;
         }
         isReading = false;
-        server.unauthenticated.remove(this);
         server.eventLoop.counters().add(Count.TCP_RECEIVED, 1);
         server.eventLoop.counters().add(Count.TCP_BYTES_RECEIVED, frame.readableBytes());
         Frame kind = Frame.of(frame.getInt(frame.readerIndex()));
         ByteBuffer packet = frame.skipBytes(Frame.HEADER_BYTES).nioBuffer().slice();
         if (kind == Frame.READ_ONLY) {
-            answer(packet);
+            channel.pipeline().remove(ReadTimeoutHandler.class);
+            server.unauthenticated.setBytes(this, packet.remaining());
+            answerInTurn(ByteBuffer.allocate(packet.remaining()).put(packet).flip());
         } else if (server.listener.packetReceived(TransportKind.TCP, from, packet) && kind == Frame.LIFELINE) {
             channel.pipeline().remove(ReadTimeoutHandler.class);
+            server.unauthenticated.remove(this);
             server.lifelines.add(this);
             Channels.keepAlive(channel);
         } else {
@@ -73,11 +75,27 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
         }
     }
 
+    /**
+     * Answers once the event loop has rested for as long as the last answer took. Many large answers thus do not delay
+     * the replies to probes, and a client that has given up meanwhile costs nothing.
+     */
+    private void answerInTurn(ByteBuffer request) {
+        long start = System.nanoTime();
+        if (channel.isOpen() && start - server.restedNanos < 0) {
+            Runnable retry = server.eventLoop.guarded(() -> answerInTurn(request));
+            server.eventLoop.schedule(retry, server.restedNanos - start, TimeUnit.NANOSECONDS);
+        } else if (channel.isOpen()) {
+            answer(request);
+            long end = System.nanoTime();
+            server.restedNanos = end + Math.min(end - start, TcpServer.MAX_REST_NANOS);
+        }
+    }
+
     private void answer(ByteBuffer request) {
+        server.unauthenticated.remove(this);
         for (ByteBuffer part : server.listener.readOnlyRequestReceived(from, request)) {
             answer.add(Frame.PACKET.wrap(part));
         }
-        channel.pipeline().remove(ReadTimeoutHandler.class);
         channel.pipeline().addFirst(new WriteTimeoutHandler(timeoutNanos, TimeUnit.NANOSECONDS));
         channel.config().setAutoRead(false);
         writeAnswer();
@@ -97,6 +115,9 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
             close();
             return;
         }
+
+        server.eventLoop.counters().add(Count.TCP_SENT, 1);
+        server.eventLoop.counters().add(Count.TCP_BYTES_SENT, answer.element().remaining());
         channel.writeAndFlush(Unpooled.wrappedBuffer(answer.element()))
                 .addListener(written -> server.eventLoop.runGuarded(() -> wrote(written.cause())));
     }

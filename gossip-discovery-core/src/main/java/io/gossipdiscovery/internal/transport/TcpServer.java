@@ -32,6 +32,9 @@ final class TcpServer extends ChannelInboundHandlerAdapter {
      */
     private static final long RETRY_SECONDS = 1;
 
+    /** The longest pause between two answers, because an answer also seems to take long if the process is paused. */
+    static final long MAX_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
     final EventLoopThread eventLoop;
     final TcpLimits limits;
     final TransportListener listener;
@@ -40,6 +43,9 @@ final class TcpServer extends ChannelInboundHandlerAdapter {
     final ConnectionLimit unauthenticated;
     final ConnectionLimit answers;
     final ConnectionLimit lifelines;
+
+    /** The earliest time for the next answer to a read-only client. */
+    long restedNanos = System.nanoTime();
 
     TcpServer(EventLoopThread eventLoop, TcpLimits limits, TransportListener listener) {
         this.eventLoop = eventLoop;

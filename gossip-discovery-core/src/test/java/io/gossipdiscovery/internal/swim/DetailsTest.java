@@ -53,7 +53,7 @@ class DetailsTest {
 
     @Test
     void aLargeReplyIsSentInNumberedParts() {
-        byte[] reply = new byte[2 * Message.ReadResponse.MAX_BYTES + 1];
+        byte[] reply = new byte[2 * ReadOnlyResponseWriter.PART_BYTES + 1];
         new Random(1).nextBytes(reply);
 
         List<Message> parts = ask(request -> Optional.of(reply));

@@ -35,6 +35,9 @@ final class RecordingEnd implements TransportListener {
     /** Number of packets in the answer to a read-only client. */
     volatile int viewPackets = 1;
 
+    /** Runs on the event loop for each request of a read-only client. */
+    volatile Runnable onRequest = () -> {};
+
     /** Whether handling the next packet throws an error. */
     final AtomicBoolean failsOnce = new AtomicBoolean();
 
@@ -100,6 +103,7 @@ final class RecordingEnd implements TransportListener {
 
     @Override
     public List<ByteBuffer> readOnlyRequestReceived(Address from, ByteBuffer request) {
+        onRequest.run();
         return Collections.nCopies(viewPackets, request);
     }
 

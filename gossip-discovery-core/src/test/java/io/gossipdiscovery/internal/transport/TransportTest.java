@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -183,6 +184,40 @@ class TransportTest {
             assertThat(guest.getInputStream().readNBytes(part.length)).isEqualTo(part);
         }
         assertThat(isClosed(guest)).isTrue();
+        assertThat(one.count("tcp.sent")).isEqualTo(100);
+        assertThat(one.count("tcp.bytes.sent")).isEqualTo(100L * part.length);
+    }
+
+    @Test
+    void aPacketDoesNotWaitForAllAnswersToClients() throws IOException {
+        RecordingEnd one = end(new Limit().frameTimeout(Duration.ofMinutes(1)));
+        for (int i = 0; i < 10; i++) {
+            guest(one);
+        }
+        List<Integer> arrivalsAtAnswer = new CopyOnWriteArrayList<>();
+        one.onRequest = () -> {
+            arrivalsAtAnswer.add(one.arrivals.size());
+            if (arrivalsAtAnswer.size() == 1) {
+                one.transport.sendUdp(one.address, ByteBuffer.allocate(1));
+                one.transport.flush();
+            }
+        };
+        one.viewPackets = 64; // an answer takes much longer than reading a request
+        byte[] request = Frame.READ_ONLY.wrap(ByteBuffer.allocate(16 << 10)).array();
+
+        // The event loop finds all requests at once.
+        CompletableFuture<Void> written = new CompletableFuture<>();
+        one.eventLoop.execute(written::join);
+        try {
+            for (Socket guest : guests) {
+                guest.getOutputStream().write(request);
+            }
+        } finally {
+            written.complete(null);
+        }
+
+        await("all are answered").until(() -> arrivalsAtAnswer.size() == guests.size());
+        assertThat(arrivalsAtAnswer).last().isEqualTo(1);
     }
 
     @Test

@@ -40,11 +40,14 @@ public final class Codec {
      */
     public static final NodeId ANY_NODE = new NodeId(Address.v4(1, 1), 1);
 
-    /** Size of the buffer that {@link #toBytes} tries first. Most values fit it. */
+    /** Size of the buffer with which {@link #toBytes} starts. Most values fit it. */
     private static final int SMALL_BYTES = 1024;
 
-    private final ByteBuffer buffer;
+    private ByteBuffer buffer;
     private final boolean isReading;
+
+    /** The size to which the buffer may grow. */
+    private int maxCapacity;
 
     private Codec(ByteBuffer buffer, boolean isReading) {
         this.buffer = buffer;
@@ -60,22 +63,15 @@ public final class Codec {
     }
 
     /**
-     * Returns the bytes that a function writes. The function may be called several times.
+     * Returns the bytes that a function writes.
      *
      * @throws BufferOverflowException if it writes more than {@code maxBytes}
      */
     public static byte[] toBytes(int maxBytes, Consumer<Codec> fields) {
-        for (int capacity = SMALL_BYTES; ; capacity = (int) Math.min(maxBytes, 8L * capacity)) {
-            ByteBuffer out = ByteBuffer.allocate(capacity);
-            try {
-                fields.accept(writer(out));
-                return Arrays.copyOf(out.array(), out.position());
-            } catch (BufferOverflowException e) {
-                if (capacity >= maxBytes) {
-                    throw e;
-                }
-            }
-        }
+        Codec out = writer(ByteBuffer.allocate(SMALL_BYTES));
+        out.maxCapacity = maxBytes;
+        fields.accept(out);
+        return Arrays.copyOf(out.buffer.array(), out.buffer.position());
     }
 
     public boolean isReading() {
@@ -94,7 +90,7 @@ public final class Codec {
         if (isReading) {
             return need(1).get();
         }
-        buffer.put((byte) value);
+        room(1).put((byte) value);
         return (byte) value;
     }
 
@@ -102,7 +98,7 @@ public final class Codec {
         if (isReading) {
             return need(2).getShort();
         }
-        buffer.putShort((short) value);
+        room(2).putShort((short) value);
         return (short) value;
     }
 
@@ -110,7 +106,7 @@ public final class Codec {
         if (isReading) {
             return need(4).getInt();
         }
-        buffer.putInt(value);
+        room(4).putInt(value);
         return value;
     }
 
@@ -118,7 +114,7 @@ public final class Codec {
         if (isReading) {
             return need(8).getLong();
         }
-        buffer.putLong(value);
+        room(8).putLong(value);
         return value;
     }
 
@@ -137,7 +133,7 @@ public final class Codec {
     /** Reads or writes a non-negative number as one to nine bytes with seven bits each. */
     public long varint(long value) {
         if (!isReading) {
-            writeVarint(buffer, value);
+            writeVarint(room(varintBytes(value)), value);
             return value;
         }
         long read = 0;
@@ -195,9 +191,9 @@ public final class Codec {
     }
 
     /** Reads or writes a byte array of known length, without a length prefix. */
-    private byte[] array(byte[] value, int length) {
+    public byte[] array(byte[] value, int length) {
         if (!isReading) {
-            buffer.put(value);
+            room(value.length).put(value);
             return value;
         }
         need(length);
@@ -236,7 +232,7 @@ public final class Codec {
      * many members use the same names.
      */
     public String name(String value) {
-        return text(value, Limits.NAME_BYTES).intern();
+        return isReading ? text(value, Limits.NAME_BYTES).intern() : text(value, Limits.NAME_BYTES);
     }
 
     /** Reads or writes a map of strings, such as the labels of a node. They are interned, because a service's instances share most of them. */
@@ -353,6 +349,14 @@ public final class Codec {
 
     public boolean hasRemaining() {
         return buffer.hasRemaining();
+    }
+
+    private ByteBuffer room(int bytes) {
+        if (buffer.remaining() < bytes && buffer.capacity() < maxCapacity) {
+            int capacity = (int) Math.min(maxCapacity, 2L * buffer.position() + bytes);
+            buffer = ByteBuffer.allocate(capacity).put(buffer.flip());
+        }
+        return buffer;
     }
 
     private ByteBuffer need(int bytes) {
