@@ -50,7 +50,7 @@ public final class CatalogDriver implements MemberListener {
 
     private final Host host;
     private final CatalogKeeper keeper = new CatalogKeeper();
-    private final PublishedMembers members = new PublishedMembers();
+    final PublishedMembers members = new PublishedMembers();
     private volatile CatalogSnapshot catalog = keeper.catalog();
 
     /** The members that have changed since the last {@link #run}. A null value stands for a removed member. */

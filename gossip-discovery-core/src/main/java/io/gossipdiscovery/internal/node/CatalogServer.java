@@ -1,21 +1,26 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.report.answers.CatalogUpdate;
 import io.gossipdiscovery.internal.report.answers.CatalogUpdate.Bucket;
 import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
 import io.gossipdiscovery.internal.transport.encryption.ReadOnlyClientCipher;
-import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the applications in client mode. Each answer tells the client when to ask again, so that more clients only
@@ -33,13 +38,16 @@ public final class CatalogServer {
     /** The latest time at which a client was told to ask again. */
     private long lastTurnNanos;
 
-    private @Nullable Catalog divided;
-    private List<Bucket> buckets = List.of();
-    private List<Member> scanned = List.of();
-    private List<NodeId> dead = List.of();
+    private CatalogSnapshot divided = CatalogSnapshot.empty();
+
+    /** For each bucket, its entries by service. */
+    private final Map<Integer, SortedMap<String, List<CatalogEntry>>> parts = new HashMap<>();
+
+    /** The buckets whose entries have not changed since they were encoded. */
+    private final Map<Integer, Bucket> buckets = new HashMap<>();
 
     /** The services with an instance that may have stopped. */
-    private List<String> doubtful = List.of();
+    private final Set<String> doubtful = new HashSet<>();
 
     public CatalogServer(long nowNanos) {
         startNanos = nowNanos;
@@ -49,55 +57,63 @@ public final class CatalogServer {
     /**
      * Returns the encoded answer to a client.
      *
-     * @param members the members, this node first
-     * @param hasJoined whether this node has a peer's member list, and is not isolated
+     * @param hasPeer whether this node has a peer's member list, is not isolated, and knows a peer that is alive
+     * @param dead supplies the members that this node has declared dead
      */
     public byte[] answer(
-            ReadOnlyRequest.Changes request, Catalog catalog, List<Member> members, boolean hasJoined, long nowNanos) {
-        if (catalog != divided) {
-            divide(catalog);
+            ReadOnlyRequest.Changes request,
+            CatalogSnapshot catalog,
+            NodeId self,
+            boolean hasPeer,
+            Supplier<List<NodeId>> dead,
+            long nowNanos) {
+        for (String service : catalog.changedSince(divided)) {
+            // The catalog names all services if it has changed often, but keeps the lists that are still valid.
+            if (catalog.all(service) != divided.all(service)) {
+                divide(service, catalog.all(service));
+            }
         }
+        divided = catalog;
         // A client may call any service, and the node checks the ports of a lost instance often only if it is looked
         // up.
         doubtful.forEach(catalog::select);
-        List<Bucket> changed = buckets.stream()
+        List<Bucket> changed = IntStream.range(0, CatalogUpdate.BUCKETS)
+                .mapToObj(i -> buckets.computeIfAbsent(i, this::encode))
                 .filter(it -> it.hash() != request.hashes().get(it.index()))
                 .toList();
         boolean isNew = nowNanos - startNanos < CatalogUpdate.SETTLING_TIME.toNanos();
         long pauseNanos =
                 Math.min(Math.max(lastTurnNanos - nowNanos, MIN_PAUSE_NANOS), CatalogUpdate.MAX_PAUSE.toNanos());
-        boolean hasPeer = hasJoined && members.stream().skip(1).anyMatch(it -> it.status() == MemberStatus.ALIVE);
-        if (members != scanned && !changed.isEmpty()) {
-            scanned = members;
-            dead = members.stream()
-                    .filter(it -> it.status() == MemberStatus.DEAD)
-                    .map(Member::id)
-                    .toList();
-        }
-        List<NodeId> lost = changed.isEmpty() ? List.of() : dead;
+        List<NodeId> lost = changed.isEmpty() ? List.of() : dead.get();
         byte[] answer = request.encodeResponse(
-                new CatalogUpdate(members.get(0).id(), hasPeer, isNew, Duration.ofNanos(pauseNanos), changed, lost));
+                new CatalogUpdate(self, hasPeer, isNew, Duration.ofNanos(pauseNanos), changed, lost));
         lastTurnNanos = nowNanos + pauseNanos + (long) (ReadOnlyClientCipher.costNanos(answer.length) / SHARE);
         return answer;
     }
 
-    private void divide(Catalog catalog) {
-        Map<Integer, List<CatalogEntry>> entries = catalog.services().stream()
-                .flatMap(it -> catalog.all(it).stream())
-                .collect(Collectors.groupingBy(Bucket::indexOf));
-        buckets = IntStream.range(0, CatalogUpdate.BUCKETS)
-                .mapToObj(i -> bucket(i, entries.getOrDefault(i, List.of())))
-                .toList();
-        doubtful = catalog.services().stream()
-                .filter(it ->
-                        catalog.all(it).stream().anyMatch(entry -> entry.state().mayHaveStopped()))
-                .toList();
-        divided = catalog;
+    /** Replaces the entries of one service, and discards only the buckets that change, because this runs on the event loop. */
+    private void divide(String service, List<CatalogEntry> all) {
+        Map<Integer, List<CatalogEntry>> byBucket = all.stream().collect(Collectors.groupingBy(Bucket::indexOf));
+        for (int i = 0; i < CatalogUpdate.BUCKETS; i++) {
+            List<CatalogEntry> entries = byBucket.get(i);
+            if (!Objects.equals(entries, part(i).get(service))) {
+                part(i).compute(service, (key, old) -> entries);
+                buckets.remove(i);
+            }
+        }
+        doubtful.remove(service);
+        if (all.stream().anyMatch(it -> it.state().mayHaveStopped())) {
+            doubtful.add(service);
+        }
     }
 
-    /** Hashes only the buckets that have changed, because this runs on the event loop. */
-    private Bucket bucket(int index, List<CatalogEntry> entries) {
-        boolean isSame = !buckets.isEmpty() && buckets.get(index).entries().equals(entries);
-        return isSame ? buckets.get(index) : Bucket.of(index, entries);
+    private SortedMap<String, List<CatalogEntry>> part(int index) {
+        return parts.computeIfAbsent(index, key -> new TreeMap<>());
+    }
+
+    private Bucket encode(int index) {
+        List<CatalogEntry> entries = new ArrayList<>();
+        part(index).values().forEach(entries::addAll);
+        return Bucket.of(index, entries);
     }
 }

@@ -3,6 +3,7 @@ package io.gossipdiscovery.internal.node;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,11 +19,13 @@ final class PublishedMembers {
     private final Map<Address, Member> byAddress = new LinkedHashMap<>();
     private final Map<Address, Member> withProblems = new LinkedHashMap<>();
     private final Map<MemberStatus, Integer> counts = new EnumMap<>(MemberStatus.class);
+    private final Map<Address, NodeId> dead = new LinkedHashMap<>();
     private @Nullable List<Member> list;
 
     synchronized void replaceAll(List<Member> latest) {
         byAddress.clear();
         withProblems.clear();
+        dead.clear();
         counts.clear();
         latest.forEach(it -> set(it.id().address(), it));
     }
@@ -39,6 +42,8 @@ final class PublishedMembers {
         }
         byAddress.compute(address, (key, old) -> member);
         withProblems.compute(address, (key, old) -> hasProblems ? member : null);
+        dead.compute(
+                address, (key, old) -> member != null && member.status() == MemberStatus.DEAD ? member.id() : null);
         list = null;
     }
 
@@ -56,6 +61,10 @@ final class PublishedMembers {
 
     synchronized int count(MemberStatus status) {
         return counts.getOrDefault(status, 0);
+    }
+
+    synchronized List<NodeId> dead() {
+        return List.copyOf(dead.values());
     }
 
     synchronized List<Member> withProblems() {

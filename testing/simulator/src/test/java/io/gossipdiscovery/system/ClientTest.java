@@ -11,6 +11,9 @@ import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
+import io.gossipdiscovery.model.MemberStatus;
+import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.sim.runtime.SeedCount;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import java.time.Duration;
@@ -122,7 +125,14 @@ class ClientTest {
             ReadOnlyRequest.Changes request = client.request();
             boolean hasJoined = seed.joinStatus().hasView()
                     && !world.cluster.node(seed.index).isIsolated();
-            byte[] answer = server.answer(request, seed.catalog(), seed.members(), hasJoined, seed.nanoTime());
+            List<Member> members = seed.members();
+            boolean hasPeer = hasJoined && members.stream().skip(1).anyMatch(it -> it.status() == MemberStatus.ALIVE);
+            List<NodeId> dead = members.stream()
+                    .filter(it -> it.status() == MemberStatus.DEAD)
+                    .map(Member::id)
+                    .toList();
+            byte[] answer =
+                    server.answer(request, seed.catalog(), members.get(0).id(), hasPeer, () -> dead, seed.nanoTime());
             client.apply(request.decodeResponse(answer).orElseThrow(), seed.nanoTime());
             client.sweep(seed.nanoTime());
         }

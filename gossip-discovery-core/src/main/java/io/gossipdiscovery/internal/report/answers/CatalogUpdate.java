@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A seed's answer to a client that follows its catalog. The entries are divided into buckets, and the answer has only
@@ -32,10 +33,18 @@ public record CatalogUpdate(
     /** The longest pause that a seed can ask for. */
     public static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
-    /** The entries of some nodes. The hash of an empty bucket is 0. */
-    public record Bucket(int index, long hash, List<CatalogEntry> entries) {
+    /**
+     * The entries of some nodes. The hash of an empty bucket is 0.
+     *
+     * @param encoded the bytes of the entries, which a seed keeps for all of its clients, or null
+     */
+    public record Bucket(int index, long hash, List<CatalogEntry> entries, byte @Nullable [] encoded) {
         public static Bucket of(int index, List<CatalogEntry> entries) {
-            return new Bucket(index, entries.isEmpty() ? 0 : hash(entries), entries);
+            if (entries.isEmpty()) {
+                return new Bucket(index, 0, entries, null);
+            }
+            byte[] bytes = Codec.toBytes(ReadOnlyRequest.MAX_RESPONSE_BYTES, out -> entries(out, entries));
+            return new Bucket(index, ByteBuffer.wrap(Hashes.sha256(bytes)).getLong(), entries, bytes);
         }
 
         /** Returns the index of the bucket that holds an entry. */
@@ -43,17 +52,15 @@ public record CatalogUpdate(
             return Math.floorMod(entry.node().address().toString().hashCode(), BUCKETS);
         }
 
-        private static long hash(List<CatalogEntry> entries) {
-            byte[] bytes = Codec.toBytes(ReadOnlyRequest.MAX_RESPONSE_BYTES, out -> entries(out, entries));
-            return ByteBuffer.wrap(Hashes.sha256(bytes)).getLong();
-        }
-
         private static List<CatalogEntry> entries(Codec codec, List<CatalogEntry> entries) {
             return codec.groups(entries, CatalogCodec.ANY_ENTRY, CatalogCodec::entry);
         }
 
         private Bucket readOrWrite(Codec codec) {
-            return new Bucket((int) codec.varint(index, BUCKETS - 1), codec.int64(hash), entries(codec, entries));
+            int number = (int) codec.varint(index, BUCKETS - 1);
+            return encoded == null
+                    ? new Bucket(number, codec.int64(hash), entries(codec, entries), null)
+                    : new Bucket(number, codec.int64(hash), entries, codec.array(encoded, encoded.length));
         }
     }
 
@@ -61,7 +68,7 @@ public record CatalogUpdate(
     public CatalogUpdate with(Predicate<CatalogEntry> isWanted) {
         List<Bucket> filtered = changed.stream()
                 .map(it -> new Bucket(
-                        it.index, it.hash, it.entries.stream().filter(isWanted).toList()))
+                        it.index, it.hash, it.entries.stream().filter(isWanted).toList(), null))
                 .toList();
         return new CatalogUpdate(seed, hasPeer, isNew, pause, filtered, lost);
     }
