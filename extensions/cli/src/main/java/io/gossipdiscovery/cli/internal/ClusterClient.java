@@ -3,6 +3,7 @@ package io.gossipdiscovery.cli.internal;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.SharedResult;
+import io.gossipdiscovery.internal.report.answers.NodeSelections;
 import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.model.Address;
@@ -26,6 +27,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Queries the nodes of a cluster on behalf of the commands. */
@@ -35,6 +37,9 @@ public final class ClusterClient {
 
     /** Maximum number of nodes that are asked at the same time. */
     private static final int THREADS = 32;
+
+    /** The number of nodes that {@link #askSelections} asks for their members. All lists together would be quadratic. */
+    private static final int MEMBER_LISTS = 16;
 
     /** The pause before a node is asked again whether the members have answered it. */
     private static final long POLL_MILLIS = 100;
@@ -188,6 +193,23 @@ public final class ClusterClient {
             return new NoAnswerException(failure.getMessage() + ".", failure);
         }
         return new NoAnswerException("No node answers at " + node + ": " + explain(failure), failure);
+    }
+
+    /**
+     * Asks all live members of a view for their selection of a service, and keeps only a summary of each answer. The
+     * first few also list their members. The others send the instances only if they differ from those of the view.
+     */
+    public <T> SortedMap<Address, T> askSelections(
+            ClusterView view, String service, Function<NodeSelections, T> summary) throws InterruptedException {
+        NodeSelections own = NodeSelections.of(List.of(), view.catalog(), Optional.of(service));
+        T ofView = summary.apply(own);
+        long hash = own.hash();
+        List<Address> listing = view.live().stream().limit(MEMBER_LISTS).toList();
+        return ask(view.live(), (reader, node) -> {
+            NodeSelections answer = reader.request(
+                    node, new ReadOnlyRequest.Selections(Optional.of(service), listing.contains(node) ? 0 : hash));
+            return answer.catalog().listings().isEmpty() ? ofView : summary.apply(answer);
+        });
     }
 
     /** Asks several nodes at the same time. Leaves out those that do not answer. */

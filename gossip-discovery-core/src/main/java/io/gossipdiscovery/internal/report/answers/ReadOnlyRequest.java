@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.report.answers;
 
+import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.records.InstanceCodec;
 import io.gossipdiscovery.internal.common.Limits;
@@ -10,16 +11,23 @@ import io.gossipdiscovery.internal.swim.message.DropReason;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.InvalidPacketException;
 import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
+import io.gossipdiscovery.internal.swim.runtime.MemberTraffic.Ages;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
+import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,9 +98,39 @@ public sealed interface ReadOnlyRequest<R> {
         }
     }
 
-    /** Asks when the node last exchanged packets with each of the other members. */
-    record Traffic() implements ReadOnlyRequest<List<MemberTraffic>> {
+    /**
+     * Asks when the node last exchanged packets with other members. The response includes all members that have left a
+     * ping unanswered.
+     *
+     * @param latest for each transport, how many of the members that the node has last heard from are wanted too
+     * @param members further members that are wanted
+     */
+    record Traffic(int latest, List<Address> members) implements ReadOnlyRequest<List<MemberTraffic>> {
         private static final MemberTraffic.Ages NEVER = new MemberTraffic.Ages(null, null);
+
+        /** Asks about all members. */
+        public Traffic() {
+            this(Integer.MAX_VALUE, List.of());
+        }
+
+        @Override
+        public Traffic readOrWrite(Codec codec) {
+            return (codec.isReading() ? codec.hasRemaining() : !equals(new Traffic()))
+                    ? new Traffic(codec.count(latest), codec.list(members, Codec.ANY_NODE.address(), codec::address))
+                    : this;
+        }
+
+        /** Returns the part of a node's traffic that this request asks for. */
+        public List<MemberTraffic> select(List<MemberTraffic> all) {
+            Set<Address> wanted = new HashSet<>(members);
+            for (var ages : List.<Function<MemberTraffic, Ages>>of(MemberTraffic::udp, MemberTraffic::tcp)) {
+                Stream<MemberTraffic> sorted = all.stream().sorted(Comparator.comparing(ages, Ages.LATEST_FIRST));
+                sorted.limit(latest).forEach(it -> wanted.add(it.member().address()));
+            }
+            return all.stream()
+                    .filter(it -> wanted.contains(it.member().address()) || it.isUnanswered())
+                    .toList();
+        }
 
         @Override
         public List<MemberTraffic> readOrWrite(Codec codec, List<MemberTraffic> response) {
@@ -214,12 +252,25 @@ public sealed interface ReadOnlyRequest<R> {
      * service.
      *
      * @param service the only name whose instances and selection are wanted, or empty for all
+     * @param known 0, or the {@linkplain NodeSelections#hash hash} of the instances and selections that the asker
+     *     has. The response then lists no members and no names of services, and no instances if the node has the same
      */
-    record Selections(Optional<String> service) implements ReadOnlyRequest<NodeSelections> {
+    record Selections(Optional<String> service, long known) implements ReadOnlyRequest<NodeSelections> {
+        public Selections(Optional<String> service) {
+            this(service, 0);
+        }
+
         @Override
         public Selections readOrWrite(Codec codec) {
             return new Selections(
-                    Optional.ofNullable(codec.optional(service.orElse(null), "", it -> CatalogCodec.name(codec, it))));
+                    Optional.ofNullable(codec.optional(service.orElse(null), "", it -> CatalogCodec.name(codec, it))),
+                    (codec.isReading() ? codec.hasRemaining() : known != 0) ? codec.int64(known) : 0);
+        }
+
+        /** Returns the response of a node. */
+        public NodeSelections select(List<Member> members, Catalog catalog) {
+            NodeSelections all = NodeSelections.of(known == 0 ? members : List.of(), catalog, service);
+            return known == 0 ? all : all.unlessKnown(known);
         }
 
         @Override

@@ -3,7 +3,7 @@ package io.gossipdiscovery.cli.internal.command;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.command.ClusterCommand.Answer;
-import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
+import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest.Traffic;
 import io.gossipdiscovery.internal.swim.runtime.MemberTraffic;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.MemberStatus;
@@ -14,6 +14,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -33,6 +36,15 @@ final class ReachCommand extends ClusterCommand {
      * Both times are inexact, because the nodes' reports take a while to reach this command.
      */
     private static final long TOLERANCE_NANOS = Duration.ofSeconds(3).toNanos();
+
+    /**
+     * The number of working pairs of nodes that are collected for each transport. A larger cluster reports its latest
+     * ones. Unanswered pings are always checked.
+     */
+    private static final int MAX_PAIRS = 20_000;
+
+    /** A node that has left the pings of more senders unanswered is asked about all members, to keep the request small. */
+    private static final int MAX_SENDERS = 1_000;
 
     private static final long NEVER = Long.MIN_VALUE / 2;
 
@@ -63,11 +75,19 @@ final class ReachCommand extends ClusterCommand {
                 .filter(member -> member.status() != MemberStatus.LEFT)
                 .map(member -> member.id().address())
                 .toList();
-        Map<Address, Snapshot> sent = snapshots(cluster, nodes);
+        Map<Address, Snapshot> sent = snapshots(cluster, nodes, node -> new Traffic(0, List.of()));
+        Map<Address, List<Address>> senders = new HashMap<>();
+        sent.forEach((from, it) -> it.reports
+                .keySet()
+                .forEach(to ->
+                        senders.computeIfAbsent(to, key -> new ArrayList<>()).add(from)));
         Thread.sleep(PAUSE_MILLIS);
-        Map<Address, Snapshot> received = snapshots(cluster, sent.keySet());
-        PacketLoss udp = compare(sent, received, MemberTraffic::udp, false);
-        PacketLoss tcp = compare(sent, received, MemberTraffic::tcp, true);
+        Map<Address, Snapshot> received = snapshots(cluster, sent.keySet(), node -> {
+            List<Address> unanswered = senders.getOrDefault(node, List.of());
+            return unanswered.size() > MAX_SENDERS ? new Traffic() : new Traffic(MAX_PAIRS / sent.size(), unanswered);
+        });
+        PacketLoss udp = compare(sent, senders, received, MemberTraffic::udp, false);
+        PacketLoss tcp = compare(sent, senders, received, MemberTraffic::tcp, true);
 
         List<String> text = new ArrayList<>();
         udp.summary().forEach(line -> text.add("No UDP " + line));
@@ -88,11 +108,12 @@ final class ReachCommand extends ClusterCommand {
         return new Answer(isYes, Map.of("noUdp", udp.lost(), "noTcp", tcp.lost()), text);
     }
 
-    private static Map<Address, Snapshot> snapshots(ClusterClient cluster, Collection<Address> nodes)
+    private static Map<Address, Snapshot> snapshots(
+            ClusterClient cluster, Collection<Address> nodes, Function<Address, Traffic> request)
             throws InterruptedException {
         return cluster.ask(nodes, (reader, node) -> {
             Map<Address, MemberTraffic> reports = new HashMap<>();
-            reader.request(node, new ReadOnlyRequest.Traffic())
+            reader.request(node, request.apply(node))
                     .forEach(it -> reports.put(it.member().address(), it));
             return new Snapshot(System.nanoTime(), reports);
         });
@@ -106,23 +127,26 @@ final class ReachCommand extends ClusterCommand {
      */
     private static PacketLoss compare(
             Map<Address, Snapshot> sent,
+            Map<Address, List<Address>> senders,
             Map<Address, Snapshot> received,
             Function<MemberTraffic, MemberTraffic.Ages> transport,
             boolean keepsConnections) {
         PacketLoss loss = new PacketLoss();
-        for (Map.Entry<Address, Snapshot> from : sent.entrySet()) {
-            for (Map.Entry<Address, Snapshot> to : received.entrySet()) {
-                long ping = from.getValue()
-                        .time(to.getKey(), it -> transport.apply(it).sinceUnanswered());
-                long last = to.getValue()
-                        .time(from.getKey(), it -> transport.apply(it).sinceReceived());
+        received.forEach((to, receiver) -> {
+            Set<Address> peers = new TreeSet<>(receiver.reports.keySet());
+            peers.addAll(senders.getOrDefault(to, List.of()));
+            peers.retainAll(sent.keySet());
+            for (Address from : peers) {
+                long ping = Objects.requireNonNull(sent.get(from))
+                        .time(to, it -> transport.apply(it).sinceUnanswered());
+                long last = receiver.time(from, it -> transport.apply(it).sinceReceived());
                 if (last < ping - TOLERANCE_NANOS) {
-                    loss.add(from.getKey(), to.getKey(), true, ping);
+                    loss.add(from, to, true, ping);
                 } else if (last != NEVER) {
-                    loss.add(from.getKey(), to.getKey(), false, keepsConnections ? to.getValue().nanos : last);
+                    loss.add(from, to, false, keepsConnections ? receiver.nanos : last);
                 }
             }
-        }
+        });
         return loss;
     }
 }
