@@ -8,6 +8,7 @@ import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.catalog.records.MemberDecoder;
 import io.gossipdiscovery.internal.catalog.records.RecordCodec;
 import io.gossipdiscovery.internal.catalog.records.RecordEncoder;
+import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.history.History;
 import io.gossipdiscovery.internal.swim.Swim;
@@ -155,7 +156,20 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
         return cost;
     }
 
-    /** Measures a wait until all peers have confirmed this node's metadata, as at each start and shutdown. */
+    /** Measures the wait of a start or a shutdown, which must succeed within its two seconds. */
+    Cost waitAsAtStart() {
+        double fraction = Limits.fractionToConfirm(peers);
+        visibilities.clear();
+        Cost cost = measure(1, () -> {
+            handle(() ->
+                    swim.awaitVisible(now, 1, fraction, Duration.ofSeconds(2).toNanos()));
+            run(Duration.ofSeconds(2));
+        });
+        assertThat(visibilities).singleElement().matches(it -> it.reaches(fraction) && it.members() == peers);
+        return cost;
+    }
+
+    /** Measures a wait until all peers have confirmed this node's metadata. */
     Cost waitUntilVisible(int repeats) {
         visibilities.clear();
         Cost cost = measure(repeats, () -> {

@@ -73,6 +73,14 @@ class WorkFollowsChangeTest {
         assertThat(many.cpuMicros()).isLessThan(4 * 20 * few.cpuMicros());
     }
 
+    @Test
+    void aStartSendsNoMorePacketsInALargerCluster() {
+        double few = MeasuredNode.among(1100, 1).waitAsAtStart().packets();
+        double many = MeasuredNode.among(3000, 1).waitAsAtStart().packets();
+
+        assertThat(many).isLessThan(1.1 * few);
+    }
+
     /**
      * Compares a node with one among 20 members. The two alternate, and the median counts, because
      * the compiler removes allocations while the test runs.

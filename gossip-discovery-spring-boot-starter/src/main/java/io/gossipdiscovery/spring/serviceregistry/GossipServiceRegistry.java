@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.serviceregistry;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.annotation.UnstableApi;
+import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -167,12 +168,19 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
         return running.registered().stream().map(Instance::key).toList();
     }
 
-    /** Waits up to 2 seconds for all other nodes to learn of this application's instances. */
+    /** Waits up to 2 seconds for the other nodes to learn of this application's instances. */
     void awaitVisible() {
         node.running()
-                .ifPresent(running -> running.awaitVisible(1, MAX_WAIT)
+                .ifPresent(running -> running.awaitVisible(Limits.fractionToConfirm(peers(running)), MAX_WAIT)
                         .handle((seen, e) -> "ended") // ignore errors, e.g. on stop
                         .join());
+    }
+
+    static long peers(GossipDiscovery running) {
+        return running.members().stream()
+                .skip(1)
+                .filter(it -> it.status().isLive())
+                .count();
     }
 
     @Override

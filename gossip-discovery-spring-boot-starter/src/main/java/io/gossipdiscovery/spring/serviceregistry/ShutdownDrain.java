@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.serviceregistry;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.common.DaemonThreads;
+import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.model.Visibility;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
@@ -87,11 +88,11 @@ final class ShutdownDrain implements SmartLifecycle, AopInfrastructureBean {
             return;
         }
         long start = System.nanoTime();
-        gossip.awaitVisible(1, duration).thenAccept(seen -> logAcknowledgement(seen, start));
-        boolean hasPeers =
-                gossip.members().stream().skip(1).anyMatch(it -> it.status().isLive());
+        long peers = GossipServiceRegistry.peers(gossip);
+        gossip.awaitVisible(Limits.fractionToConfirm(peers), duration)
+                .thenAccept(seen -> logAcknowledgement(seen, start));
         ScheduledExecutorService timer = DaemonThreads.named("gossip-drain");
-        timer.schedule(() -> end(callback), hasPeers ? duration.toNanos() : 0, TimeUnit.NANOSECONDS);
+        timer.schedule(() -> end(callback), peers > 0 ? duration.toNanos() : 0, TimeUnit.NANOSECONDS);
         timer.shutdown(); // the scheduled task still runs
     }
 

@@ -3,6 +3,7 @@ package io.gossipdiscovery.scenarios;
 import static io.gossipdiscovery.scenarios.Scenario.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Visibility;
 import io.gossipdiscovery.sim.SimCluster;
@@ -10,6 +11,7 @@ import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 
 /**
@@ -34,6 +36,24 @@ class VisibilityTest {
     @RandomSeeds(2)
     void fiveHundredNodesSeeAChangeWithin600Milliseconds(long seed) {
         awaitAll(Scenario.formed(500, seed, "visible"), CHANGED, Duration.ofMillis(600));
+    }
+
+    /** A start or a shutdown among 10,000 members asks this share of them. The rest must know it within the drain. */
+    @Tag("simulate")
+    @RandomSeeds(1)
+    void gossipTellsTheMembersThatAreNotAsked(long seed) {
+        SimCluster cluster = Scenario.formed(300, seed, "visible without asking all");
+        cluster.network().setQuality(LinkQuality.calm().withLoss(0.05));
+
+        assertThat(await(cluster, CHANGED, Limits.fractionToConfirm(10_000), LIMIT)
+                        .seen())
+                .isLessThan(100);
+
+        long version = cluster.node(0).metadataVersion(0);
+        cluster.runUntil(
+                () -> IntStream.range(0, cluster.size())
+                        .allMatch(it -> cluster.node(it).metadataVersion(0) == version),
+                Duration.ofSeconds(1));
     }
 
     @RandomSeeds(3)
