@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Neither the size of a cluster nor news in it makes a probe wait longer. */
@@ -27,5 +29,26 @@ class LargeClusterTest {
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.ALIVE);
         node.run(100);
         assertThat(node.member(A).status()).isEqualTo(MemberStatus.SUSPECT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, 30, false", "1100, 30, true", "1100, 300, false"})
+    void aRolloutIsGossipedIfItsStartsDoNotAskAllMembers(int members, int starts, boolean isGossiped) {
+        TestNode node = TestNode.withMembers(A);
+        IntStream.range(0, members).forEach(it -> join(node, nodeId(100 + it, 100)));
+        node.runWithReplies(31_000); // until the cluster no longer counts as growing
+
+        IntStream.range(0, starts).forEach(it -> join(node, nodeId(5000 + it, 100)));
+        node.sent.clear();
+        node.run(100);
+
+        NodeId last = nodeId(5000 + starts - 1, 100);
+        assertThat(node.sentRumors(Rumor.Alive.class).contains(new Rumor.Alive(last, 1)))
+                .isEqualTo(isGossiped);
+    }
+
+    private static void join(TestNode node, NodeId member) {
+        node.receive(A, new Rumor.Alive(member, 1));
+        node.receive(A, TestNode.metadata(member, 1, "service"));
     }
 }

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.swim.membership;
 
+import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.internal.swim.runtime.TokenBucket;
 
@@ -10,7 +11,7 @@ import io.gossipdiscovery.internal.swim.runtime.TokenBucket;
  * because it learns of all members at once.
  */
 final class JoinBurstDetector {
-    /** More joins per second than this make {@link #isGrowing} true. */
+    /** More joins per second than this make {@link #isGrowing} true, unless the cluster is large. */
     private static final int ARRIVALS_PER_SECOND = 10;
 
     /** Minimum time for which {@link #isGrowing} stays true after a burst of joins. */
@@ -36,10 +37,12 @@ final class JoinBurstDetector {
 
     /** Records a join. Called when this node first receives a member's metadata. */
     void memberArrived(int clusterSize) {
-        if (arrivals.waitNanos(1) > 0) {
+        // If starts do not ask all members, they rely on gossip. A burst is then a tenth of the cluster in a second.
+        double weight = Limits.fractionToConfirm(clusterSize) < 1 ? 10.0 * ARRIVALS_PER_SECOND / clusterSize : 1;
+        if (arrivals.waitNanos(weight) > 0) {
             endNanos = timers.now() + Math.min(MAX_NANOS, MIN_NANOS + NANOS_PER_MEMBER * clusterSize);
         }
-        arrivals.spend(1);
+        arrivals.spend(weight);
     }
 
     boolean isGrowing() {
