@@ -1,24 +1,42 @@
 package io.gossipdiscovery.internal.common;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
-/**
- * The part in which two versions of a list differ, without their common beginning and end. An
- * unchanged element that lies between two changes is in both parts.
- */
+/** The elements in which two versions of a list differ. An unchanged element may be in both parts. */
 public record ListChange<T>(List<T> before, List<T> after) {
-    /** Compares the elements by identity, and returns views of the two lists. */
+    /** A run of up to this many added or removed elements does not make the elements behind it count as changed. */
+    private static final int LOOKAHEAD = 16;
+
+    /** Compares the elements by identity. */
     public static <T> ListChange<T> between(List<T> before, List<T> after) {
-        int start = 0;
+
         int beforeEnd = before.size();
         int afterEnd = after.size();
-        while (start < Math.min(beforeEnd, afterEnd) && before.get(start) == after.get(start)) {
-            start++;
-        }
-        while (start < Math.min(beforeEnd, afterEnd) && before.get(beforeEnd - 1) == after.get(afterEnd - 1)) {
+
+        while (Math.min(beforeEnd, afterEnd) > 0 && before.get(beforeEnd - 1) == after.get(afterEnd - 1)) {
             beforeEnd--;
             afterEnd--;
         }
-        return new ListChange<>(before.subList(start, beforeEnd), after.subList(start, afterEnd));
+        ListChange<T> change = new ListChange<>(new ArrayList<>(), new ArrayList<>());
+        for (int old = 0, next = 0; old < beforeEnd || next < afterEnd; ) {
+            if (old < beforeEnd && next < afterEnd && before.get(old) == after.get(next)) {
+                old++;
+                next++;
+            } else if (next == afterEnd || (old < beforeEnd && !isAhead(before.get(old), after, next, afterEnd))) {
+                change.before.add(before.get(old++));
+                if (next < afterEnd && !isAhead(after.get(next), before, old, beforeEnd)) {
+                    change.after.add(after.get(next++));
+                }
+            } else {
+                change.after.add(after.get(next++));
+            }
+        }
+        return change;
+    }
+
+    private static <T> boolean isAhead(T element, List<T> list, int start, int end) {
+        return IntStream.range(start, Math.min(end, start + LOOKAHEAD)).anyMatch(it -> list.get(it) == element);
     }
 }

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,6 +58,7 @@ public final class SharedResult<T> {
     }
 
     private final Supplier<CompletableFuture<T>> source;
+    private final Function<T, Duration> extraLife;
     private @Nullable Fetch<T> latest;
     private @Nullable Fetch<T> previous;
 
@@ -67,15 +69,28 @@ public final class SharedResult<T> {
      *     ask now
      */
     public SharedResult(Supplier<CompletableFuture<T>> source) {
+        this(source, any -> Duration.ZERO);
+    }
+
+    /** Creates an instance whose results last longer by the given time, because they are expensive. */
+    public SharedResult(Supplier<CompletableFuture<T>> source, Function<T, Duration> extraLife) {
         this.source = source;
+        this.extraLife = extraLife;
+    }
+
+    private long ageNanos(Fetch<T> fetch, long nowNanos) {
+        T result = fetch.now();
+        return nowNanos
+                - fetch.startNanos
+                - (result == null ? 0 : extraLife.apply(result).toNanos());
     }
 
     public synchronized Fetch<T> get(long nowNanos) {
-        if (latest == null || latest.result.isDone() && nowNanos - latest.startNanos >= REFRESH.toNanos()) {
+        if (latest == null || latest.result.isDone() && ageNanos(latest, nowNanos) >= REFRESH.toNanos()) {
             previous = latest;
             latest = new Fetch<>(fetch(), nowNanos);
         }
-        return !latest.result.isDone() && previous != null && nowNanos - previous.startNanos < MAX_AGE.toNanos()
+        return !latest.result.isDone() && previous != null && ageNanos(previous, nowNanos) < MAX_AGE.toNanos()
                 ? previous
                 : latest;
     }

@@ -26,11 +26,20 @@ final class CommandLines {
     static void gossip(Deployment deployment, Results results) throws IOException, InterruptedException {
         String jar = System.getProperty("bench.cli");
         Path archive = Files.createTempFile("gossip", ".jsa");
-        ChildProcess.runOrFail("", List.of(ChildProcess.java(), "-XX:ArchiveClassesAtExit=" + archive, "-jar", jar, "--help"));
-        for (String arguments : List.of("members", "services", "wait " + Shape.CALLED, "explain " + Shape.CALLED, "reach", "settings")) {
+        ChildProcess.runOrFail(
+                "", List.of(ChildProcess.java(), "-XX:ArchiveClassesAtExit=" + archive, "-jar", jar, "--help"));
+        for (String arguments : List.of(
+                "members", "services", "wait " + Shape.CALLED, "explain " + Shape.CALLED, "reach", "settings")) {
             ProcessBuilder command = new ProcessBuilder(
-                    ChildProcess.java(), "-Xmx192m", "-XX:+ExitOnOutOfMemoryError", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-                    "-XX:SharedArchiveFile=" + archive, "-jar", jar, "--seed=" + StandIns.APPLICATION);
+                    ChildProcess.java(),
+                    "-Xmx192m",
+                    "-XX:+ExitOnOutOfMemoryError",
+                    "-XX:+UseSerialGC",
+                    "-XX:TieredStopAtLevel=1",
+                    "-XX:SharedArchiveFile=" + archive,
+                    "-jar",
+                    jar,
+                    "--seed=" + StandIns.APPLICATION);
             command.command().addAll(List.of(arguments.split(" ")));
             command.environment().put("GOSSIP_DISCOVERY_SECURITY_KEY", StandIns.KEY);
             deployment.standIns.forgetAnswers();

@@ -175,7 +175,8 @@ final class Measurements {
         do {
             pause = new OpenPage(deployment).poll();
         } while (pause.equals(OpenPage.USUAL_PAUSE) && System.nanoTime() < end);
-        List<OpenPage> pages = Stream.generate(() -> new OpenPage(deployment)).limit(count).toList();
+        List<OpenPage> pages =
+                Stream.generate(() -> new OpenPage(deployment)).limit(count).toList();
         for (OpenPage page : pages) {
             page.poll();
         }
@@ -183,7 +184,9 @@ final class Measurements {
         long start = System.nanoTime();
         long bytes = CommandLines.loopbackBytes();
         Cost cost = deployment.costOf(() -> {
-            for (OpenPage page = OpenPage.awaitNext(pages); System.nanoTime() - start < TimeUnit.SECONDS.toNanos(WINDOW_SECONDS); page = OpenPage.awaitNext(pages)) {
+            for (OpenPage page = OpenPage.awaitNext(pages);
+                    System.nanoTime() - start < TimeUnit.SECONDS.toNanos(WINDOW_SECONDS);
+                    page = OpenPage.awaitNext(pages)) {
                 page.poll();
             }
         });

@@ -40,7 +40,8 @@ final class Simulation {
         it.phase("a rollout of " + RESTARTS, lastStop.plus(DOWNTIME));
         IntStream.range(members - members / 10, members).forEach(cluster::crash);
         it.phase("a tenth stops replying", Duration.ZERO);
-        System.out.println("Live members declared dead: " + cluster.detections().falseDeaths().size());
+        System.out.println("Live members declared dead: "
+                + cluster.detections().falseDeaths().size());
     }
 
     /** Schedules an action for each node, and returns the delay of the last. */
@@ -55,7 +56,8 @@ final class Simulation {
         Duration start = cluster.now();
         long realStart = System.nanoTime();
         Duration end = start.plus(actions);
-        Duration agreement = cluster.runUntil(() -> cluster.now().compareTo(end) > 0 && cluster.converged(), LIMIT).minus(actions);
+        Duration agreement = cluster.runUntil(() -> cluster.now().compareTo(end) > 0 && cluster.converged(), LIMIT)
+                .minus(actions);
         System.gc();
         System.out.printf(
                 "%d members, %s: all agree after %s more, %s in all; each sends %s; the simulation took %s and has %s%n",

@@ -75,7 +75,7 @@ final class StandIns implements Outbox, AutoCloseable {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final Map<String, List<Packet>> answers = new ConcurrentHashMap<>();
     private final Queue<Runnable> ownAcks = new ArrayDeque<>();
-private final AtomicLong packets = new AtomicLong();
+    private final AtomicLong packets = new AtomicLong();
     private StandIn addressed;
     private volatile @Nullable NodeId application;
 
@@ -100,7 +100,7 @@ private final AtomicLong packets = new AtomicLong();
         inBackground(this::receiveUdp);
         inBackground(this::acceptTcp);
         timer.scheduleWithFixedDelay(this::probe, 1, 1, TimeUnit.SECONDS);
-timer.scheduleWithFixedDelay(this::advance, 0, 10, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(this::advance, 0, 10, TimeUnit.MILLISECONDS);
     }
 
     /** Returns the number of packets that all stand-ins have received. */
@@ -295,13 +295,15 @@ timer.scheduleWithFixedDelay(this::advance, 0, 10, TimeUnit.MILLISECONDS);
     }
 
     /** Passes a packet of the protocol on to the application. Its pings to stand-ins are answered later, as it is not reentrant. */
-private void forward(TransportKind transport, Address to, ByteBuffer bytes) {
-Packet packet = reader.read(transport, to, bytes);
-if (to.equals(APPLICATION)) { send(transport, addressed, packet.message(), packet.rumors()); } else if (packet.message() instanceof Message.Ping ping) {
-Message ack = new Message.Ack(ping.sequence(), ping.viewHash(), 1);
-ByteBuffer reply = encode(new NodeId(to, packet.targetGeneration()), firstGeneration, ack, List.of());
-ownAcks.add(() -> swim.receive(System.nanoTime(), transport, to, reply));
-}
+    private void forward(TransportKind transport, Address to, ByteBuffer bytes) {
+        Packet packet = reader.read(transport, to, bytes);
+        if (to.equals(APPLICATION)) {
+            send(transport, addressed, packet.message(), packet.rumors());
+        } else if (packet.message() instanceof Message.Ping ping) {
+            Message ack = new Message.Ack(ping.sequence(), ping.viewHash(), 1);
+            ByteBuffer reply = encode(new NodeId(to, packet.targetGeneration()), firstGeneration, ack, List.of());
+            ownAcks.add(() -> swim.receive(System.nanoTime(), transport, to, reply));
+        }
     }
 
     @Override
@@ -316,8 +318,8 @@ ownAcks.add(() -> swim.receive(System.nanoTime(), transport, to, reply));
 
     @Override
     public void openLifeline(Address to, ByteBuffer packet) {
-sendTcp(to, packet);
-}
+        sendTcp(to, packet);
+    }
 
     @Override
     public void closeLifeline(Address to) {}

@@ -11,6 +11,7 @@ import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,8 @@ public final class NodeCalls implements CallsModule {
 
     private final Node node;
     private final LocalCalls local;
-    private final SharedResult<Diagnosis> surveyed = new SharedResult<>(() -> survey().thenApply(this::evaluate));
+    private final SharedResult<Diagnosis> surveyed =
+            new SharedResult<>(() -> survey().thenApply(this::evaluate), NodeCalls::extraLife);
     private volatile Consumer<NamedBalancer> onBalancer = any -> {};
 
     private NodeCalls(Node node) {
@@ -94,6 +96,12 @@ public final class NodeCalls implements CallsModule {
                         node.diagnostics().discoveryProblems(),
                         ofCalls,
                         node.self().address());
+    }
+
+    /** Each answer costs about a millisecond. With more than a few, the pause keeps all surveys near 1 % of a core. */
+    private static Duration extraLife(Diagnosis survey) {
+        int asked = survey.callGraph() == null ? 0 : survey.callGraph().asked();
+        return Duration.ofMillis(Math.max(0, 80L * asked - SharedResult.REFRESH.toMillis()));
     }
 
     private Diagnosis evaluate(CallSurvey survey) {

@@ -13,10 +13,15 @@ import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.internal.swim.runtime.TokenBucket;
 import io.gossipdiscovery.model.NodeId;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the events of this node to all live members. Polls each member and resends missing events
@@ -67,6 +72,15 @@ public final class Publisher {
     private final PacketSender sender;
     private final PublishedEventBuffer events = new PublishedEventBuffer();
     private final Map<NodeId, Receiver> receivers = new LinkedHashMap<>();
+
+    /** How many of the {@link #receivers} that are not stalled need each event next. */
+    private final NavigableMap<Long, Integer> countByNext = new TreeMap<>();
+
+    /** The members that the current pass over all of them has yet to visit. A pass takes several rounds in a large cluster. */
+    private final Queue<TrackedMember> unvisited = new ArrayDeque<>();
+
+    private long nextPassNanos = Long.MAX_VALUE;
+
     private final TokenBucket byteLimit;
     private final Timer round = new Timer();
 
@@ -95,7 +109,7 @@ public final class Publisher {
         if (item instanceof Message.Published) {
             lastPublished = number;
         }
-        startRoundWithin(0);
+        requestPass();
         return number;
     }
 
@@ -124,12 +138,7 @@ public final class Publisher {
      */
     public long backlogBytes(boolean expectsMembers) {
         long first = expectsMembers ? 0 : events.latest() + 1;
-        for (Receiver receiver : receivers.values()) {
-            if (receiver.polls < MAX_POLLS_IN_BACKLOG) {
-                first = Math.min(first, receiver.next);
-            }
-        }
-        return events.bytesFrom(first);
+        return events.bytesFrom(countByNext.isEmpty() ? first : Math.min(first, countByNext.firstKey()));
     }
 
     /** Returns whether the application has ever published an event. */
@@ -180,22 +189,34 @@ public final class Publisher {
                 // old events and start delivery afresh.
                 events.dropAll(context.timers().elapsedNanos());
                 resetReceivers();
-                startRoundWithin(0);
+                requestPass();
             }
             return;
         }
         if (before != null
                 && (after == null || !after.status().isLive() || !after.id().equals(before.id()))) {
-            receivers.remove(before.id());
+            count(receivers.remove(before.id()), -1);
         }
         if (after != null && after.status().isLive() && !receivers.containsKey(after.id())) {
-            receivers.put(after.id(), new Receiver());
-            startRoundWithin(0);
+            addReceiver(after.id());
+            requestPass();
         }
     }
 
     private void resetReceivers() {
-        members.live().forEach(member -> receivers.put(member.id(), new Receiver()));
+        members.live().forEach(member -> addReceiver(member.id()));
+    }
+
+    private void addReceiver(NodeId member) {
+        Receiver receiver = new Receiver();
+        count(receivers.put(member, receiver), -1);
+        count(receiver, 1);
+    }
+
+    private void count(@Nullable Receiver receiver, int difference) {
+        if (receiver != null && receiver.polls < MAX_POLLS_IN_BACKLOG) {
+            countByNext.merge(receiver.next, difference, (a, b) -> a + b == 0 ? null : a + b);
+        }
     }
 
     /** Records which events a member has confirmed, and schedules sending the rest. */
@@ -211,8 +232,10 @@ public final class Publisher {
         long next = Math.max(request.next(), receiver.start);
         lastConfirmed = Math.max(lastConfirmed, request.next() - 1);
         if (next > receiver.next) {
+            count(receiver, -1);
             receiver.next = next;
             receiver.polls = 0;
+            count(receiver, 1);
         }
         if (receiver.isPolled || receiver.sent < receiver.next) {
             receiver.sent = receiver.next - 1; // resend the unconfirmed events
@@ -220,25 +243,29 @@ public final class Publisher {
         }
         receiver.usesTcp = packet.transport() == TransportKind.TCP;
         if (receiver.next <= events.latest()) {
-            startRoundWithin(0);
+            requestPass();
         }
     }
 
-    private void startRoundWithin(long delayNanos) {
-        context.timers().setWithin(round, delayNanos, this::round);
+    private void requestPass() {
+        nextPassNanos = context.now();
+        context.timers().setWithin(round, 0, this::round);
     }
 
     private void round() {
-        int packets = 0;
-        long nextRoundNanos = Long.MAX_VALUE;
-        for (TrackedMember member : members.live()) {
+        if (unvisited.isEmpty()) {
+            unvisited.addAll(members.live());
+            nextPassNanos = Long.MAX_VALUE;
+        }
+        for (int packets = 0; !unvisited.isEmpty(); unvisited.remove()) {
+            TrackedMember member = unvisited.element();
             Receiver receiver = receivers.get(member.id());
             if (receiver == null || receiver.next > events.latest()) {
                 continue; // nothing to send to this member
             }
             if (packets == PACKETS_PER_ROUND || byteLimit.waitNanos(1) > 0) {
-                nextRoundNanos = context.now() + ROUND_NANOS;
-                break;
+                context.timers().setWithin(round, ROUND_NANOS, this::round);
+                return;
             }
             if (receiver.isWaiting() && context.now() >= receiver.pollNanos) {
                 poll(member, receiver);
@@ -247,17 +274,19 @@ public final class Publisher {
                 sendNext(member, receiver);
                 packets++;
             }
-            long nextNanos = receiver.takesMore() ? context.now() + ROUND_NANOS : receiver.pollNanos;
-            nextRoundNanos = Math.min(nextRoundNanos, nextNanos);
+            nextPassNanos =
+                    Math.min(nextPassNanos, receiver.takesMore() ? context.now() + ROUND_NANOS : receiver.pollNanos);
         }
-        if (nextRoundNanos != Long.MAX_VALUE) {
-            startRoundWithin(nextRoundNanos - context.now());
+        if (nextPassNanos != Long.MAX_VALUE) {
+            context.timers().setWithin(round, Math.max(0, nextPassNanos - context.now()), this::round);
         }
     }
 
     /** Asks a member which events it has received, so that missing ones can be resent. */
     private void poll(TrackedMember to, Receiver receiver) {
+        count(receiver, -1);
         receiver.polls++;
+        count(receiver, 1);
         receiver.isPolled = true;
         boolean triesOther = receiver.polls % 2 == 0; // alternate: UDP or TCP may be blocked
         boolean isTcp = receiver.usesTcp != triesOther;

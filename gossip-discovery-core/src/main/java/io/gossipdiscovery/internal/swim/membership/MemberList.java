@@ -37,6 +37,9 @@ public final class MemberList {
     private final TrackedMember self;
     private long viewHash;
 
+    /** The part of the {@link MetadataLimit} that the members use. */
+    long limitedBytes;
+
     /** Creates an empty list. {@link LocalMember#start} adds this node. */
     public MemberList(SwimContext context, NodeId self) {
         this.former = new FormerMembers(context);
@@ -120,10 +123,15 @@ public final class MemberList {
         return byAddress.size() >= CAPACITY;
     }
 
+    private void include(TrackedMember member, int sign) {
+        viewHash += sign * member.hash();
+        limitedBytes += (long) sign * MetadataLimit.counted(member.heapBytes());
+    }
+
     void add(TrackedMember member, Rumor cause, boolean mustGossip) {
         byAddress.put(member.address(), member);
         former.remove(member.address());
-        viewHash += member.hash();
+        include(member, 1);
         updateLive(member);
         changes.add(new MemberChange(member, null, member.snapshot(), cause, mustGossip));
     }
@@ -137,10 +145,10 @@ public final class MemberList {
      */
     void update(TrackedMember member, @Nullable Rumor cause, boolean mustGossip, Runnable change) {
         MemberSnapshot before = member.snapshot();
-        viewHash -= member.hash();
+        include(member, -1);
         change.run();
         member.snapshot = null;
-        viewHash += member.hash();
+        include(member, 1);
         updateLive(member);
         if (before.metadata() == null && member.metadata() != null) {
             join.memberArrived();
@@ -152,7 +160,7 @@ public final class MemberList {
         if (!byAddress.remove(member.address(), member)) {
             return;
         }
-        viewHash -= member.hash();
+        include(member, -1);
         removeLive(member);
         if (member.status() != MemberStatus.LEFT) {
             former.add(member.id());

@@ -56,7 +56,7 @@ final class MetadataLimit {
     }
 
     /** Returns how much of the limit a member's metadata uses. Small metadata uses none. */
-    private static int counted(int heapBytes) {
+    static int counted(int heapBytes) {
         return heapBytes <= SMALL_BYTES ? 0 : heapBytes;
     }
 
@@ -78,11 +78,7 @@ final class MetadataLimit {
     }
 
     private long freeBytes() {
-        long free = MAX_BYTES;
-        for (TrackedMember member : members.all()) {
-            free -= counted(member.heapBytes());
-        }
-        return free;
+        return MAX_BYTES - members.limitedBytes;
     }
 
     /**

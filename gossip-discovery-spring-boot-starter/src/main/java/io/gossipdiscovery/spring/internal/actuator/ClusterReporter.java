@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.internal.actuator;
 
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.answers.SettingsComparison;
+import io.gossipdiscovery.internal.report.calls.CallGraph;
 import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
@@ -95,7 +96,9 @@ public final class ClusterReporter {
         Map<String, List<InstanceDescriptor>> services = hasChanged ? describer.services() : null;
         List<MemberDescriptor> members = hasChanged ? describer.members() : null;
         List<FiguresDescriptor> figures = describer.figures();
+        CallGraph graph = diagnosis != null ? diagnosis.callGraph() : null;
         int described = figures.size()
+                + (graph == null ? 0 : graph.edges().size() + graph.services().size())
                 + (members == null ? 0 : members.size())
                 + (services == null
                         ? 0
@@ -115,7 +118,7 @@ public final class ClusterReporter {
                 figures,
                 settings,
                 diagnosis != null ? diagnosis.problems() : null,
-                diagnosis != null ? diagnosis.callGraph() : null,
+                graph,
                 isPage
                         ? pages.pause(running.members().size(), described, System.nanoTime())
                                 .toMillis()

@@ -33,7 +33,7 @@ final class PageSchedule {
     /**
      * Returns the CPU time of an answer.
      *
-     * @param described the number of members and instances that the answer describes
+     * @param described the number of members, instances and calls that the answer describes
      */
     static long costNanos(int members, int described) {
         return NANOS_PER_REQUEST + members * NANOS_PER_MEMBER + described * NANOS_PER_DESCRIPTION;

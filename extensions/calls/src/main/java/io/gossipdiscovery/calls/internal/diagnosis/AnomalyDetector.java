@@ -4,6 +4,7 @@ import static io.gossipdiscovery.calls.internal.diagnosis.BadCallRate.LIKELY;
 import static io.gossipdiscovery.calls.internal.diagnosis.BadCallRate.NONE;
 import static io.gossipdiscovery.calls.internal.diagnosis.BadCallRate.SIGNIFICANT;
 
+import io.gossipdiscovery.calls.internal.balancer.CallCounts;
 import io.gossipdiscovery.calls.internal.balancer.CallSeries;
 import io.gossipdiscovery.calls.internal.metrics.MemberGroup;
 import java.util.List;
@@ -55,7 +56,7 @@ final class AnomalyDetector {
 
     /** Returns the anomaly of a series, or empty if it has had none lately. */
     static Optional<Anomaly> in(CallSeries series, CallSeries scaled, Metric metric) {
-        if (series.buckets().isEmpty()) {
+        if (series.buckets().isEmpty() || !mayHaveBeenBadLately(series, metric)) {
             return Optional.empty();
         }
         Threshold threshold = new Threshold(metric, series, scaled);
@@ -64,6 +65,13 @@ final class AnomalyDetector {
             splitOffLastErrors(buckets, series.consecutiveErrors());
         }
         return new AnomalyDetector(threshold, scaled, buckets).detect();
+    }
+
+    /** Most series are healthy, and this settles them without a threshold. */
+    private static boolean mayHaveBeenBadLately(CallSeries series, Metric metric) {
+        CallCounts lately = series.between(0, MEMORY_SECONDS);
+        return Threshold.bad(lately, metric, CallCounts.QUARTER_SECOND_BIN) > 0
+                || (metric == Metric.LATENCY && series.waiting() > 0);
     }
 
     private Optional<Anomaly> detect() {

@@ -135,6 +135,10 @@ final class Threshold {
     }
 
     private double bad(CallCounts counts) {
+        return bad(counts, metric, slowBin);
+    }
+
+    static double bad(CallCounts counts, Metric metric, int slowBin) {
         return switch (metric) {
             case ERRORS -> counts.get(Counter.ERRORS);
             case CLIENT_ERRORS -> counts.get(Counter.CLIENT_ERRORS) - counts.get(Counter.NOT_FOUND);
