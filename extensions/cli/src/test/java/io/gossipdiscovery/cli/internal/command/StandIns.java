@@ -27,6 +27,7 @@ import io.gossipdiscovery.model.NodeMetadata;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedSelectorException;
@@ -73,11 +74,12 @@ final class StandIns implements AutoCloseable {
     private final List<ServerSocketChannel> ports = new ArrayList<>();
 
     /** The answers for each list of members, so that a test mostly measures the command. */
-    private final Map<List<Member>, Map<ReadOnlyRequest<?>, byte[]>> selections = new IdentityHashMap<>();
+    private final IdentityHashMap<List<Member>, Map<ReadOnlyRequest<?>, byte[]>> selections = new IdentityHashMap<>();
 
     StandIns(int size) throws IOException {
         for (int i = 0; i < size; i++) {
-            ServerSocketChannel port = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0));
+            ServerSocketChannel port =
+                    ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             ports.add(port);
             NodeId id = new NodeId(Address.of("127.0.0.1", port.socket().getLocalPort()), 1);
             List<Instance> instances = Stream.of("service-" + i / 10, "orders")
