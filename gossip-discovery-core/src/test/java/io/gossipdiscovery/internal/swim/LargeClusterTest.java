@@ -32,7 +32,7 @@ class LargeClusterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"500, 30, false", "1100, 30, true", "1100, 300, false"})
+    @CsvSource({"400, 30, false", "1000, 90, true", "1100, 300, false"})
     void aRolloutIsGossipedIfItsStartsDoNotAskAllMembers(int members, int starts, boolean isGossiped) {
         TestNode node = TestNode.withMembers(A);
         IntStream.range(0, members).forEach(it -> join(node, nodeId(100 + it, 100)));

@@ -38,7 +38,8 @@ final class JoinBurstDetector {
     /** Records a join. Called when this node first receives a member's metadata. */
     void memberArrived(int clusterSize) {
         // If starts do not ask all members, they rely on gossip. A burst is then a tenth of the cluster in a second.
-        double weight = Limits.fractionToConfirm(clusterSize) < 1 ? 10.0 * ARRIVALS_PER_SECOND / clusterSize : 1;
+        // This applies from half that size on, because a rollout may shrink the cluster first.
+        double weight = Limits.fractionToConfirm(2L * clusterSize) < 1 ? 10.0 * ARRIVALS_PER_SECOND / clusterSize : 1;
         if (arrivals.waitNanos(weight) > 0) {
             endNanos = timers.now() + Math.min(MAX_NANOS, MIN_NANOS + NANOS_PER_MEMBER * clusterSize);
         }
