@@ -92,8 +92,9 @@ public final class GossipServiceRegistryConfiguration {
         Environment environment = context.getEnvironment();
         OldRegistryOptOutCheck.REGISTRATION.check(environment, node.isLoopback());
         OldRegistryOptOutCheck.INITIAL_STATUS.check(environment, node.isLoopback());
-        LeftoverProperties.check(environment);
-        return own.createRegistration(properties);
+        GossipRegistration registration = own.createRegistration(properties);
+LeftoverProperties.check(environment, registration.isSecure());
+return registration;
     }
 
     @Bean

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.properties;
 
+import org.springframework.util.ClassUtils;
 import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.spring.spi.RegistryMerger;
@@ -24,12 +25,16 @@ public final class LeftoverProperties {
 
     private static final Logger log = LoggerFactory.getLogger(LeftoverProperties.class);
 
-    private static final ConfigurationPropertyName METADATA = ConfigurationPropertyName.of(PREFIX + ".metadata");
+    private static final String NAME = "spring.application.name";
+private static final String SERVICE_NAME = PREFIX + ".service-name";
+private static final ConfigurationPropertyName METADATA = ConfigurationPropertyName.of(PREFIX + ".metadata");
 
     /** The default scheme, and the hosts that are the default on one machine and that stop the start on several. */
     private static final Set<String> NEED_NO_REPLACEMENT = Set.of("http", "localhost", "127.0.0.1");
 
-    private final Binder binder;
+    private static final String CONSUL_CLIENT = "org.springframework.cloud.consul.discovery.ConsulDiscoveryClient";
+
+private final Binder binder;
     private final Set<ConfigurationPropertyName> names = new HashSet<>();
     private final List<String> found = new ArrayList<>();
 
@@ -42,9 +47,12 @@ public final class LeftoverProperties {
         });
     }
 
-    /** Logs one warning if there are such properties. */
-    public static void check(Environment environment) {
-        List<String> found = find(environment);
+    /**
+ * Logs one warning if there are such properties.
+ *
+ * @param isSecure whether the application registers with TLS
+ */
+public static void check(Environment environment, boolean isSecure) { List<String> found = find(environment, isSecure);
         if (!found.isEmpty()) {
             log.warn(
                     "Gossip registers this application without these properties of another registry. If they still matter, set their replacements below {}: {}",
@@ -54,7 +62,7 @@ public final class LeftoverProperties {
     }
 
     /** Returns a text such as {@code eureka.instance.hostname -> registration.host} for each. */
-    static List<String> find(Environment environment) {
+    static List<String> find(Environment environment, boolean isSecure) {
         LeftoverProperties it = new LeftoverProperties(environment);
 
         String eureka = "eureka.instance.";
@@ -64,14 +72,16 @@ public final class LeftoverProperties {
                 "registration.port");
         it.value(eureka + "secure-port-enabled", "registration.scheme");
         it.value(eureka + "virtual-host-name", "service-name");
-        it.value(eureka + "appname", "service-name");
+        it.appname(eureka);
+if (isSecure && !it.isSet(eureka + "secure-port-enabled")) { it.plainPort(eureka + "non-secure-port"); }
         it.metadata(eureka + "metadata-map");
 
         String consul = "spring.cloud.consul.discovery.";
         it.value(consul + (it.isSet(consul + "prefer-ip-address") ? "ip-address" : "hostname"), "registration.host");
         it.value(consul + "port", "registration.port");
         it.value(consul + "scheme", "registration.scheme");
-        it.value(consul + "service-name", "service-name");
+        if (isSecure && !it.valueOf(consul + "scheme").equalsIgnoreCase("https")) { it.plainPort(consul + "port"); }
+it.consulName(consul);
         it.value(consul + "instance-zone", "zone");
         it.metadata(consul + "metadata");
 
@@ -94,14 +104,42 @@ public final class LeftoverProperties {
     private void value(String old, String replacement) {
         String value = valueOf(old);
         boolean isDefault = NEED_NO_REPLACEMENT.contains(value)
-                || value.equalsIgnoreCase(valueOf("spring.application.name")) && replacement.equals("service-name");
+                || value.equalsIgnoreCase(valueOf(NAME)) && replacement.equals("service-name");
         if (isSet(old) && !isDefault && !isSet(PREFIX + "." + replacement)) {
             found.add(old + " -> " + replacement);
         }
     }
 
-    /**
-     * Checks a property that kept instances apart. The cluster name counts as its replacement only
+    /** Eureka's callers use the virtual host name, whose default is {@code spring.application.name}, and not {@code appname}. */
+private void appname(String eureka) {
+String called = valueOr(eureka + "virtual-host-name", NAME);
+String appname = valueOf(eureka + "appname");
+if (!called.isBlank() && !appname.isBlank() && !called.equalsIgnoreCase(appname) && appname.equalsIgnoreCase(valueOf(SERVICE_NAME))) {
+found.add(eureka + "appname -> nothing (callers do not use that name, so service-name must not have it)");
+}
+}
+
+/** Consul's client replaces each run of characters other than letters and digits by a hyphen. */
+private void consulName(String consul) {
+String source = isSet(consul + "service-name") ? consul + "service-name" : NAME;
+String called = valueOf(source).replaceAll("[^\\p{L}\\p{Nd}]+", "-");
+boolean isFromConsul = ClassUtils.isPresent(CONSUL_CLIENT, null) || names.stream().anyMatch(ConfigurationPropertyName.of("spring.cloud.consul")::isAncestorOf);
+if (called.equals(valueOf(source))) {
+value(consul + "service-name", "service-name");
+} else if (isFromConsul && !called.equalsIgnoreCase(valueOr(SERVICE_NAME, NAME))) {
+found.add(source + " -> service-name (with hyphens for dots and other signs, as callers have used it with Consul)");
+}
+}
+
+/** Both registries assume plain HTTP, even if the web server has TLS on another port. */
+private void plainPort(String old) {
+if (isSet(old) && !valueOf(old).equals(valueOf("server.port")) && !isSet(PREFIX + ".registration.scheme")) {
+found.add(old + " -> registration.scheme (http, unless that port has TLS)");
+}
+}
+
+/**
+ * Checks a property that kept instances apart. The cluster name counts as its replacement only
      * if it contains the old value, because a developer's instance usually has that of the shared
      * configuration.
      */
@@ -136,7 +174,9 @@ public final class LeftoverProperties {
         return !value.isBlank() && !value.equalsIgnoreCase("false");
     }
 
-    private String valueOf(String property) {
+    private String valueOr(String property, String fallback) { return valueOf(isSet(property) ? property : fallback); }
+
+private String valueOf(String property) {
         return binder.bind(property, String.class).orElseGet(() -> "");
     }
 }

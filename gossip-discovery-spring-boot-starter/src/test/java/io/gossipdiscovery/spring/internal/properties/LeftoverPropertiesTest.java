@@ -36,13 +36,13 @@ class LeftoverPropertiesTest {
             """)
     void aLeftoverIsNamedUntilItsReplacementIsSet(String old, String advice, String replacement) {
         environment.setProperty(old, "true");
-        assertThat(LeftoverProperties.find(environment))
+        assertThat(LeftoverProperties.find(environment, false))
                 .singleElement()
                 .asString()
                 .endsWith(" -> " + advice);
 
         environment.setProperty("gossip.discovery." + replacement, "true");
-        assertThat(LeftoverProperties.find(environment)).isEmpty();
+        assertThat(LeftoverProperties.find(environment, false)).isEmpty();
     }
 
     @ParameterizedTest
@@ -55,13 +55,13 @@ class LeftoverPropertiesTest {
     void aPropertyThatKeptInstancesApartIsNamedAlthoughAClusterIsSet(String old, String value, String apart) {
         environment.setProperty("gossip.discovery.cluster", "shop");
         environment.setProperty(old, value);
-        assertThat(LeftoverProperties.find(environment))
+        assertThat(LeftoverProperties.find(environment, false))
                 .singleElement()
                 .asString()
                 .startsWith(old + " -> cluster");
 
         environment.setProperty("gossip.discovery.cluster", apart);
-        assertThat(LeftoverProperties.find(environment)).isEmpty();
+        assertThat(LeftoverProperties.find(environment, false)).isEmpty();
     }
 
     @Test
@@ -81,7 +81,7 @@ class LeftoverPropertiesTest {
                         "eureka.instance.metadata-map.gossip-id=generated")
                 .applyTo(environment);
 
-        assertThat(LeftoverProperties.find(environment)).isEmpty();
+        assertThat(LeftoverProperties.find(environment, false)).isEmpty();
     }
 
     @ParameterizedTest
@@ -89,18 +89,40 @@ class LeftoverPropertiesTest {
     void aLoopbackHostIsNotNamedBecauseItsReplacementWouldStopTheStartOnSeveralMachines(String old, String host) {
         environment.setProperty(old, host);
 
-        assertThat(LeftoverProperties.find(environment)).isEmpty();
+        assertThat(LeftoverProperties.find(environment, false)).isEmpty();
     }
 
     @Test
-    void environmentVariablesCount() {
+void eurekasAppnameIsNamedOnlyIfItHasBecomeTheServiceName() {
+TestPropertyValues.of("spring.application.name=orders", "eureka.instance.appname=order-service").applyTo(environment);
+assertThat(LeftoverProperties.find(environment, false)).isEmpty();
+
+environment.setProperty("gossip.discovery.service-name", "order-service");
+assertThat(LeftoverProperties.find(environment, false)).singleElement().asString().startsWith("eureka.instance.appname -> nothing");
+
+environment.setProperty("eureka.instance.virtual-host-name", "order-service");
+assertThat(LeftoverProperties.find(environment, false)).isEmpty();
+}
+
+@ParameterizedTest
+@CsvSource({"eureka.instance.non-secure-port", "spring.cloud.consul.discovery.port"})
+void aSecondPortOfAServerWithTlsIsNamedUntilItHasAScheme(String old) {
+TestPropertyValues.of("server.port=8443", old + "=8080", "gossip.discovery.registration.port=8080").applyTo(environment);
+assertThat(LeftoverProperties.find(environment, false)).isEmpty();
+assertThat(LeftoverProperties.find(environment, true)).singleElement().asString().startsWith(old + " -> registration.scheme");
+
+environment.setProperty("gossip.discovery.registration.scheme", "https");
+assertThat(LeftoverProperties.find(environment, true)).isEmpty();
+}
+
+@Test void environmentVariablesCount() {
         environment
                 .getPropertySources()
                 .addLast(new SystemEnvironmentPropertySource(
                         "systemEnvironment",
                         Map.of("EUREKA_INSTANCE_HOSTNAME", "a", "EUREKA_INSTANCE_METADATAMAP_TRACK", "b")));
 
-        assertThat(LeftoverProperties.find(environment)).hasSize(2);
+        assertThat(LeftoverProperties.find(environment, false)).hasSize(2);
     }
 
     @Test
