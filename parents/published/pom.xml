@@ -447,6 +447,32 @@
                 </plugins>
             </build>
         </profile>
+        <!-- With -Prelease, compares the API with the jars in this folder instead of those in Maven Central: .ci/run upgrade -->
+        <profile>
+            <id>earlier-jars</id>
+            <activation>
+                <property>
+                    <name>release.earlier-jars</name>
+                </property>
+            </activation>
+            <build>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <groupId>com.github.siom79.japicmp</groupId>
+                            <artifactId>japicmp-maven-plugin</artifactId>
+                            <configuration>
+                                <oldVersion>
+                                    <file>
+                                        <path>${release.earlier-jars}/${project.artifactId}.jar</path>
+                                    </file>
+                                </oldVersion>
+                            </configuration>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
+            </build>
+        </profile>
         <!--
             With -Prelease, also stages these files at Maven Central, unless -DskipUpload is given.
             The plugin needs Maven 3.9.2, and a single thread, because it uploads when it reaches the last module.

@@ -93,8 +93,8 @@ public final class GossipServiceRegistryConfiguration {
         OldRegistryOptOutCheck.REGISTRATION.check(environment, node.isLoopback());
         OldRegistryOptOutCheck.INITIAL_STATUS.check(environment, node.isLoopback());
         GossipRegistration registration = own.createRegistration(properties);
-LeftoverProperties.check(environment, registration.isSecure());
-return registration;
+        LeftoverProperties.check(environment, registration.isSecure());
+        return registration;
     }
 
     @Bean

@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  * The sample's jar in a JVM of its own, with {@link ExitFilter} added. It listens on 127.0.0.1 only.
  */
 final class SampleProcess {
-    private static final Path JAR = Path.of(System.getProperty("sample.jar", "../../sample-app/target/sample-app.jar"))
+    static final Path JAR = Path.of(System.getProperty("sample.jar", "../../sample-app/target/sample-app.jar"))
             .toAbsolutePath()
             .normalize();
     static final Path LOGS = JAR.resolveSibling("logs");
@@ -46,6 +46,11 @@ final class SampleProcess {
      * @param libraries jars to add to those of the sample
      */
     SampleProcess(String profile, String name, List<Path> libraries, List<String> settings) {
+        this(JAR, profile, name, libraries, settings);
+    }
+
+    /** Starts another build of the sample. */
+    SampleProcess(Path jar, String profile, String name, List<Path> libraries, List<String> settings) {
         this.name = name;
         try {
             Files.createDirectories(LOGS);
@@ -53,20 +58,21 @@ final class SampleProcess {
             throw new UncheckedIOException(e);
         }
         process = ChildProcess.start(
-                ChildProcess.jvm(arguments(profile, name, libraries, settings)), LOGS.resolve(name + ".log"));
+                ChildProcess.jvm(arguments(jar, profile, name, libraries, settings)), LOGS.resolve(name + ".log"));
     }
 
-    private static List<String> arguments(String profile, String name, List<Path> libraries, List<String> settings) {
+    private static List<String> arguments(
+            Path jar, String profile, String name, List<Path> libraries, List<String> settings) {
         List<String> arguments = new ArrayList<>();
         if (Boolean.getBoolean("sample.aot")) {
-            arguments.addAll(List.of("-Dspring.aot.enabled=true", "-jar", JAR.toString()));
+            arguments.addAll(List.of("-Dspring.aot.enabled=true", "-jar", jar.toString()));
             // Processing ahead of time has activated both profiles, so they cannot decide the name.
             arguments.add("--spring.application.name=" + profile);
         } else {
             StringBuilder path = new StringBuilder("-Dloader.path=" + locationOf(ExitFilter.class));
             libraries.forEach(it -> path.append(',').append(it));
             arguments.add(path.toString());
-            arguments.addAll(List.of("-cp", JAR.toString()));
+            arguments.addAll(List.of("-cp", jar.toString()));
             arguments.add("org.springframework.boot.loader.launch.PropertiesLauncher");
             arguments.add(addBean(ExitFilter.class));
         }

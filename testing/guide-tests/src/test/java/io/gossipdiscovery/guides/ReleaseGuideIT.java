@@ -1,11 +1,11 @@
 package io.gossipdiscovery.guides;
 
-import java.util.stream.Stream;
-import java.util.List;
 import static io.gossipdiscovery.guides.Dependency.STARTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,31 +23,32 @@ class ReleaseGuideIT extends GuideWalkthrough {
 
         machine.start(guide.block("SPRING_APPLICATION_VERSION"));
 
-        machine.check(guide.block("gossip wait")); }
+        machine.check(guide.block("gossip wait"));
+    }
 
-@Test
-void aBlueGreenSwitchOutlastsRestartsOfBothColors() {
-ApplicationJar.write(network.directory().resolve("orders.jar"), "orders", Set.of(STARTER));
-Machine machine = on("10.0.0.8");
-machine.run(guide.block("UP > blue.status"));
-String green = text("status-file");
-String blue = green.replace("green", "blue").replace("1.5", "1.4").replace("8082", "8081");
-machine.startApplication("shop", Set.of(STARTER), "management.endpoints.web.exposure.include: gossip");
-List<Server> colors = Stream.of(blue, green).map(machine::start).toList();
-awaitStates(machine, "UP", "OUT_OF_SERVICE");
+    @Test
+    void aBlueGreenSwitchOutlastsRestartsOfBothColors() {
+        ApplicationJar.write(network.directory().resolve("orders.jar"), "orders", Set.of(STARTER));
+        Machine machine = on("10.0.0.8");
+        machine.run(guide.block("UP > blue.status"));
+        String green = text("status-file");
+        String blue = green.replace("green", "blue").replace("1.5", "1.4").replace("8082", "8081");
+        machine.startApplication("shop", Set.of(STARTER), "management.endpoints.web.exposure.include: gossip");
+        List<Server> colors = Stream.of(blue, green).map(machine::start).toList();
+        awaitStates(machine, "UP", "OUT_OF_SERVICE");
 
-machine.run(guide.block("UP > green.status"));
-awaitStates(machine, "OUT_OF_SERVICE", "UP");
+        machine.run(guide.block("UP > green.status"));
+        awaitStates(machine, "OUT_OF_SERVICE", "UP");
 
-colors.get(0).kill();
-colors.get(1).stop();
-Stream.of(blue, green).map(machine::start).toList().forEach(it -> it.awaitOutput(Application.RUNNER));
-awaitStates(machine, "OUT_OF_SERVICE", "UP");
-}
+        colors.get(0).kill();
+        colors.get(1).stop();
+        Stream.of(blue, green).map(machine::start).toList().forEach(it -> it.awaitOutput(Application.RUNNER));
+        awaitStates(machine, "OUT_OF_SERVICE", "UP");
+    }
 
-private static void awaitStates(Machine machine, String blue, String green) {
-machine.awaitOutput(
-"curl -fsS localhost:8080/actuator/gossip/services/orders | jq -r '.instances | sort_by(.port) | map(.state) | @text'",
-"[\"%s\",\"%s\"]".formatted(blue, green));
-}
+    private static void awaitStates(Machine machine, String blue, String green) {
+        machine.awaitOutput(
+                "curl -fsS localhost:8080/actuator/gossip/services/orders | jq -r '.instances | sort_by(.port) | map(.state) | @text'",
+                "[\"%s\",\"%s\"]".formatted(blue, green));
+    }
 }

@@ -136,16 +136,21 @@ class HabitsTest {
     }
 
     @Test
-void callersUseTheVirtualHostNameAndNotTheAppname() {
-start(builder(), "eureka.instance.appname=app-" + name);
-awaitListed(name, instance -> true);
-start(builder(), registry == EUREKA ? "eureka.instance.virtual-host-name=v" + name : "gossip.discovery.service-name=v" + name);
-awaitListed("v" + name, instance -> true);
+    void callersUseTheVirtualHostNameAndNotTheAppname() {
+        start(builder(), "eureka.instance.appname=app-" + name);
+        awaitListed(name, instance -> true);
+        start(
+                builder(),
+                registry == EUREKA
+                        ? "eureka.instance.virtual-host-name=v" + name
+                        : "gossip.discovery.service-name=v" + name);
+        awaitListed("v" + name, instance -> true);
 
-assertThat(discovery().getInstances("app-" + name)).isEmpty();
-}
+        assertThat(discovery().getInstances("app-" + name)).isEmpty();
+    }
 
-@Test void aClientMayWriteTheSchemeLb() {
+    @Test
+    void aClientMayWriteTheSchemeLb() {
         RestClient blocking =
                 stock.getBean("loadBalanced", RestClient.Builder.class).build();
         WebClient reactive = WebClient.builder()

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.spring.internal.properties;
 
-import org.springframework.util.ClassUtils;
 import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 
 import io.gossipdiscovery.spring.spi.RegistryMerger;
@@ -16,6 +15,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /**
  * Warns of the properties of another registry that describe the registration, and whose replacement
@@ -26,15 +26,15 @@ public final class LeftoverProperties {
     private static final Logger log = LoggerFactory.getLogger(LeftoverProperties.class);
 
     private static final String NAME = "spring.application.name";
-private static final String SERVICE_NAME = PREFIX + ".service-name";
-private static final ConfigurationPropertyName METADATA = ConfigurationPropertyName.of(PREFIX + ".metadata");
+    private static final String SERVICE_NAME = PREFIX + ".service-name";
+    private static final ConfigurationPropertyName METADATA = ConfigurationPropertyName.of(PREFIX + ".metadata");
 
     /** The default scheme, and the hosts that are the default on one machine and that stop the start on several. */
     private static final Set<String> NEED_NO_REPLACEMENT = Set.of("http", "localhost", "127.0.0.1");
 
     private static final String CONSUL_CLIENT = "org.springframework.cloud.consul.discovery.ConsulDiscoveryClient";
 
-private final Binder binder;
+    private final Binder binder;
     private final Set<ConfigurationPropertyName> names = new HashSet<>();
     private final List<String> found = new ArrayList<>();
 
@@ -48,11 +48,12 @@ private final Binder binder;
     }
 
     /**
- * Logs one warning if there are such properties.
- *
- * @param isSecure whether the application registers with TLS
- */
-public static void check(Environment environment, boolean isSecure) { List<String> found = find(environment, isSecure);
+     * Logs one warning if there are such properties.
+     *
+     * @param isSecure whether the application registers with TLS
+     */
+    public static void check(Environment environment, boolean isSecure) {
+        List<String> found = find(environment, isSecure);
         if (!found.isEmpty()) {
             log.warn(
                     "Gossip registers this application without these properties of another registry. If they still matter, set their replacements below {}: {}",
@@ -73,15 +74,19 @@ public static void check(Environment environment, boolean isSecure) { List<Strin
         it.value(eureka + "secure-port-enabled", "registration.scheme");
         it.value(eureka + "virtual-host-name", "service-name");
         it.appname(eureka);
-if (isSecure && !it.isSet(eureka + "secure-port-enabled")) { it.plainPort(eureka + "non-secure-port"); }
+        if (isSecure && !it.isSet(eureka + "secure-port-enabled")) {
+            it.plainPort(eureka + "non-secure-port");
+        }
         it.metadata(eureka + "metadata-map");
 
         String consul = "spring.cloud.consul.discovery.";
         it.value(consul + (it.isSet(consul + "prefer-ip-address") ? "ip-address" : "hostname"), "registration.host");
         it.value(consul + "port", "registration.port");
         it.value(consul + "scheme", "registration.scheme");
-        if (isSecure && !it.valueOf(consul + "scheme").equalsIgnoreCase("https")) { it.plainPort(consul + "port"); }
-it.consulName(consul);
+        if (isSecure && !it.valueOf(consul + "scheme").equalsIgnoreCase("https")) {
+            it.plainPort(consul + "port");
+        }
+        it.consulName(consul);
         it.value(consul + "instance-zone", "zone");
         it.metadata(consul + "metadata");
 
@@ -111,35 +116,40 @@ it.consulName(consul);
     }
 
     /** Eureka's callers use the virtual host name, whose default is {@code spring.application.name}, and not {@code appname}. */
-private void appname(String eureka) {
-String called = valueOr(eureka + "virtual-host-name", NAME);
-String appname = valueOf(eureka + "appname");
-if (!called.isBlank() && !appname.isBlank() && !called.equalsIgnoreCase(appname) && appname.equalsIgnoreCase(valueOf(SERVICE_NAME))) {
-found.add(eureka + "appname -> nothing (callers do not use that name, so service-name must not have it)");
-}
-}
+    private void appname(String eureka) {
+        String called = valueOr(eureka + "virtual-host-name", NAME);
+        String appname = valueOf(eureka + "appname");
+        if (!called.isBlank()
+                && !appname.isBlank()
+                && !called.equalsIgnoreCase(appname)
+                && appname.equalsIgnoreCase(valueOf(SERVICE_NAME))) {
+            found.add(eureka + "appname -> nothing (callers do not use that name, so service-name must not have it)");
+        }
+    }
 
-/** Consul's client replaces each run of characters other than letters and digits by a hyphen. */
-private void consulName(String consul) {
-String source = isSet(consul + "service-name") ? consul + "service-name" : NAME;
-String called = valueOf(source).replaceAll("[^\\p{L}\\p{Nd}]+", "-");
-boolean isFromConsul = ClassUtils.isPresent(CONSUL_CLIENT, null) || names.stream().anyMatch(ConfigurationPropertyName.of("spring.cloud.consul")::isAncestorOf);
-if (called.equals(valueOf(source))) {
-value(consul + "service-name", "service-name");
-} else if (isFromConsul && !called.equalsIgnoreCase(valueOr(SERVICE_NAME, NAME))) {
-found.add(source + " -> service-name (with hyphens for dots and other signs, as callers have used it with Consul)");
-}
-}
+    /** Consul's client replaces each run of characters other than letters and digits by a hyphen. */
+    private void consulName(String consul) {
+        String source = isSet(consul + "service-name") ? consul + "service-name" : NAME;
+        String called = valueOf(source).replaceAll("[^\\p{L}\\p{Nd}]+", "-");
+        boolean isFromConsul = ClassUtils.isPresent(CONSUL_CLIENT, null)
+                || names.stream().anyMatch(ConfigurationPropertyName.of("spring.cloud.consul")::isAncestorOf);
+        if (called.equals(valueOf(source))) {
+            value(consul + "service-name", "service-name");
+        } else if (isFromConsul && !called.equalsIgnoreCase(valueOr(SERVICE_NAME, NAME))) {
+            found.add(source
+                    + " -> service-name (with hyphens for dots and other signs, as callers have used it with Consul)");
+        }
+    }
 
-/** Both registries assume plain HTTP, even if the web server has TLS on another port. */
-private void plainPort(String old) {
-if (isSet(old) && !valueOf(old).equals(valueOf("server.port")) && !isSet(PREFIX + ".registration.scheme")) {
-found.add(old + " -> registration.scheme (http, unless that port has TLS)");
-}
-}
+    /** Both registries assume plain HTTP, even if the web server has TLS on another port. */
+    private void plainPort(String old) {
+        if (isSet(old) && !valueOf(old).equals(valueOf("server.port")) && !isSet(PREFIX + ".registration.scheme")) {
+            found.add(old + " -> registration.scheme (http, unless that port has TLS)");
+        }
+    }
 
-/**
- * Checks a property that kept instances apart. The cluster name counts as its replacement only
+    /**
+     * Checks a property that kept instances apart. The cluster name counts as its replacement only
      * if it contains the old value, because a developer's instance usually has that of the shared
      * configuration.
      */
@@ -174,9 +184,11 @@ found.add(old + " -> registration.scheme (http, unless that port has TLS)");
         return !value.isBlank() && !value.equalsIgnoreCase("false");
     }
 
-    private String valueOr(String property, String fallback) { return valueOf(isSet(property) ? property : fallback); }
+    private String valueOr(String property, String fallback) {
+        return valueOf(isSet(property) ? property : fallback);
+    }
 
-private String valueOf(String property) {
+    private String valueOf(String property) {
         return binder.bind(property, String.class).orElseGet(() -> "");
     }
 }

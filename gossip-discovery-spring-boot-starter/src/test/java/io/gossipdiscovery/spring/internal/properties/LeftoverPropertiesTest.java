@@ -93,29 +93,38 @@ class LeftoverPropertiesTest {
     }
 
     @Test
-void eurekasAppnameIsNamedOnlyIfItHasBecomeTheServiceName() {
-TestPropertyValues.of("spring.application.name=orders", "eureka.instance.appname=order-service").applyTo(environment);
-assertThat(LeftoverProperties.find(environment, false)).isEmpty();
+    void eurekasAppnameIsNamedOnlyIfItHasBecomeTheServiceName() {
+        TestPropertyValues.of("spring.application.name=orders", "eureka.instance.appname=order-service")
+                .applyTo(environment);
+        assertThat(LeftoverProperties.find(environment, false)).isEmpty();
 
-environment.setProperty("gossip.discovery.service-name", "order-service");
-assertThat(LeftoverProperties.find(environment, false)).singleElement().asString().startsWith("eureka.instance.appname -> nothing");
+        environment.setProperty("gossip.discovery.service-name", "order-service");
+        assertThat(LeftoverProperties.find(environment, false))
+                .singleElement()
+                .asString()
+                .startsWith("eureka.instance.appname -> nothing");
 
-environment.setProperty("eureka.instance.virtual-host-name", "order-service");
-assertThat(LeftoverProperties.find(environment, false)).isEmpty();
-}
+        environment.setProperty("eureka.instance.virtual-host-name", "order-service");
+        assertThat(LeftoverProperties.find(environment, false)).isEmpty();
+    }
 
-@ParameterizedTest
-@CsvSource({"eureka.instance.non-secure-port", "spring.cloud.consul.discovery.port"})
-void aSecondPortOfAServerWithTlsIsNamedUntilItHasAScheme(String old) {
-TestPropertyValues.of("server.port=8443", old + "=8080", "gossip.discovery.registration.port=8080").applyTo(environment);
-assertThat(LeftoverProperties.find(environment, false)).isEmpty();
-assertThat(LeftoverProperties.find(environment, true)).singleElement().asString().startsWith(old + " -> registration.scheme");
+    @ParameterizedTest
+    @CsvSource({"eureka.instance.non-secure-port", "spring.cloud.consul.discovery.port"})
+    void aSecondPortOfAServerWithTlsIsNamedUntilItHasAScheme(String old) {
+        TestPropertyValues.of("server.port=8443", old + "=8080", "gossip.discovery.registration.port=8080")
+                .applyTo(environment);
+        assertThat(LeftoverProperties.find(environment, false)).isEmpty();
+        assertThat(LeftoverProperties.find(environment, true))
+                .singleElement()
+                .asString()
+                .startsWith(old + " -> registration.scheme");
 
-environment.setProperty("gossip.discovery.registration.scheme", "https");
-assertThat(LeftoverProperties.find(environment, true)).isEmpty();
-}
+        environment.setProperty("gossip.discovery.registration.scheme", "https");
+        assertThat(LeftoverProperties.find(environment, true)).isEmpty();
+    }
 
-@Test void environmentVariablesCount() {
+    @Test
+    void environmentVariablesCount() {
         environment
                 .getPropertySources()
                 .addLast(new SystemEnvironmentPropertySource(
