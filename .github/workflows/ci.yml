@@ -67,8 +67,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          # The suite lint compares the sources with an earlier commit.
-          fetch-depth: ${{ matrix.suite == 'lint' && '0' || '1' }}
+          # These suites need an earlier commit.
+          fetch-depth: ${{ (matrix.suite == 'lint' || matrix.suite == 'upgrade') && '0' || '1' }}
       # Maven uses the home directory of the container's user, whereas the runner sets ~ to another one.
       - run: mkdir -p ~/.m2 && ln -s ~/.m2 ~root/.m2
       - uses: actions/cache@v4

@@ -41,7 +41,7 @@ items:
           labels: {app: payments, color: blue, gossip-cluster: shop, gossip-status: UP}
         # As in kubernetes.yaml, with the status file added.
         spec: &pod
-          terminationGracePeriodSeconds: 40
+          terminationGracePeriodSeconds: 45
           securityContext:
             runAsNonRoot: true
             runAsUser: 1000
@@ -63,12 +63,14 @@ items:
                 - {name: GOSSIP_DISCOVERY_REGISTRATION_STATUSFILE, value: /etc/gossip-status/status}
                 - {name: GOSSIP_DISCOVERY_INSTANCEID, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
                 - {name: GOSSIP_DISCOVERY_ADVERTISE_ADDRESS, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
-                - {name: JDK_JAVA_OPTIONS, value: "-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1"}
+                - {name: JDK_JAVA_OPTIONS, value: "-Dsun.net.inetaddr.ttl=1"}
               volumeMounts:
                 - {name: gossip-key, mountPath: /etc/gossip, readOnly: true}
                 - {name: gossip-status, mountPath: /etc/gossip-status, readOnly: true}
               ports:
                 - {name: http, containerPort: 8080}
+              lifecycle:
+                preStop: {sleep: {seconds: 5}}
               startupProbe:
                 httpGet: {path: /actuator/health/liveness, port: http}
                 periodSeconds: 2

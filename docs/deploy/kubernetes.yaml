@@ -16,8 +16,8 @@ spec:
         app: orders
         gossip-cluster: shop
     spec:
-      # Must be longer than drain (2 s), Spring's shutdown (30 s) and leaving (3 s) together.
-      terminationGracePeriodSeconds: 40
+      # Must be longer than preStop (5 s), drain (2 s), Spring's shutdown (30 s) and leaving (3 s) together.
+      terminationGracePeriodSeconds: 45
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000
@@ -53,7 +53,7 @@ spec:
             # Java caches DNS answers for 30 s. After all pods were replaced at once, the new ones would look for the old ones that long.
             # If your image sets this variable too, add its options here.
             - name: JDK_JAVA_OPTIONS
-              value: -Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1
+              value: -Dsun.net.inetaddr.ttl=1
           volumeMounts:
             - name: gossip-key
               mountPath: /etc/gossip
@@ -61,6 +61,10 @@ spec:
           ports:
             - name: http
               containerPort: 8080
+          # The application stops only when the Service and an ingress no longer lead to it. Needs Kubernetes 1.30.
+          lifecycle:
+            preStop:
+              sleep: {seconds: 5}
           startupProbe:
             httpGet:
               path: /actuator/health/liveness

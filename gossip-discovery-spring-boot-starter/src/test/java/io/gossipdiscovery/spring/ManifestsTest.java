@@ -18,13 +18,19 @@ class ManifestsTest {
     private static final Pattern SECONDS_TO_STOP =
             Pattern.compile("(?:terminationGracePeriodSeconds|stop_grace_period): (\\d+)");
 
+    private static final Pattern PRE_STOP = Pattern.compile("sleep: \\{seconds: (\\d+)");
+
     @ParameterizedTest
     @ValueSource(strings = {"kubernetes.yaml", "blue-green.yaml", "compose.yaml"})
     void anApplicationHasEnoughTimeToStop(String manifest) throws IOException {
         String text = Files.readString(Path.of("../docs/deploy", manifest));
         GossipDiscoveryProperties.Shutdown shutdown = Settings.of().shutdown();
         long springSeconds = 30; // spring.lifecycle.timeout-per-shutdown-phase
-        long needed = shutdown.drain().plus(shutdown.grace()).toSeconds() + springSeconds;
+        long sleepSeconds = PRE_STOP.matcher(text)
+                .results()
+                .mapToLong(it -> Long.parseLong(it.group(1)))
+                .sum();
+        long needed = sleepSeconds + shutdown.drain().plus(shutdown.grace()).toSeconds() + springSeconds;
 
         assertThat(SECONDS_TO_STOP.matcher(text).results().map(it -> Long.parseLong(it.group(1))))
                 .isNotEmpty()

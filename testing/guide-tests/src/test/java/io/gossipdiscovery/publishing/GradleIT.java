@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class GradleIT {
     /** The test module depends on the core directly, which once brought a second version of Netty. */
     private static final String APPLICATION = """
-            repositories { maven { url = '%s' } }
             dependencies {
                 implementation 'org.springframework.boot:spring-boot-starter-webflux'
                 implementation 'io.gossipdiscovery:gossip-discovery-test'
@@ -51,14 +50,17 @@ class GradleIT {
                 .replace("discovery-spring-boot-starter", "discovery-" + starter)
                 .replaceFirst("discovery-bom:[^']*", "discovery-bom:" + Release.VERSION)
                 .replace("enforcedPlatform", platform);
-        Workspace.write(project.resolve("build.gradle"), build + APPLICATION.formatted(release.repository.toUri()));
+        Workspace.write(project.resolve("build.gradle"), build + APPLICATION);
         Workspace.write(project.resolve("settings.gradle"), "pluginManagement { repositories { mavenCentral() } }");
         Workspace.write(
                 project.resolve("src/main/java/example/Empty.java"),
                 Files.readString(Path.of("src/test/resources/example/Empty.java")));
 
         release.workspace
-                .shell(project, "JAVA_HOME='%s' gradle --no-daemon bootJar".formatted(System.getProperty("java.home")))
+                .shell(
+                        project,
+                        "JAVA_HOME='%s' gradle --no-daemon -Dmaven.repo.local='%s' bootJar"
+                                .formatted(System.getProperty("java.home"), release.repository))
                 .assertSuccess();
 
         List<String> jars = ReleaseIT.entries(project.resolve("target/application.jar")).stream()

@@ -32,7 +32,12 @@ class RolloutIT {
 
         shop.namespace().assertNoWarnings(shop.awaitOrders());
         assertThat(shop.namespace().warnings(storefront)).isEqualTo(earlierWarnings);
-        traffic.stopAndAssertNoneFailed();
+        assertThat(traffic.stopAndAssertNoneFailed()
+                        .on(NEW_CONNECTIONS)
+                        .failed()
+                        .list())
+                .as("failed calls through the Service")
+                .isEmpty();
     }
 
     @Test

@@ -56,8 +56,10 @@ final class Invariants {
     }
 
     void checkPacket(SimNode sender, TransportKind transport, int bytes) {
-        int limit = transport == TransportKind.UDP ? sender.config().get(PACKET_BYTES) : WireFormat.MAX_TCP_BYTES;
-        if (bytes > limit + PacketCipher.ADDED_BYTES) {
+        int limit = transport == TransportKind.UDP
+                ? sender.config().get(PACKET_BYTES)
+                : WireFormat.MAX_TCP_BYTES + PacketCipher.ADDED_BYTES;
+        if (bytes > limit) {
             throw violation(sender, "sends %d bytes by %s, over %d", bytes, transport, limit);
         }
     }

@@ -243,7 +243,7 @@ final class CheckedNode implements Outbox, MemberListener {
 
     @Override
     public void sendUdp(Address to, ByteBuffer packet) {
-        require(packet.remaining() <= CONFIG.get(PACKET_BYTES), "sends too much");
+        require(packet.remaining() + WireFormat.ENCRYPTION_BYTES <= CONFIG.get(PACKET_BYTES), "sends too much");
         send(TransportKind.UDP, to, packet);
     }
 

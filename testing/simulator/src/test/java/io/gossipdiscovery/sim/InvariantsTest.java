@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.internal.config.Setting;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
-import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -96,7 +95,7 @@ class InvariantsTest {
 
     @Test
     void packetsAndLocalHealthHaveLimits() {
-        int tooLarge = node.config().get(Setting.PACKET_BYTES) + PacketCipher.ADDED_BYTES + 1;
+        int tooLarge = node.config().get(Setting.PACKET_BYTES) + 1;
         assertThatThrownBy(() -> world.invariants().checkPacket(node, TransportKind.UDP, tooLarge))
                 .hasMessageContaining(tooLarge + " bytes");
         assertThatThrownBy(() -> world.invariants().checkLocalHealth(node, 8))

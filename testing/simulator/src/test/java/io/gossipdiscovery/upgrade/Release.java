@@ -3,6 +3,7 @@ package io.gossipdiscovery.upgrade;
 import static io.gossipdiscovery.internal.config.Setting.PACKET_BYTES;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.internal.swim.runtime.Outbox;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
@@ -50,7 +51,7 @@ record Release(WireVersions versions, boolean hasAdditions, boolean breaksRules)
         Outbox rewriting = new Outbox() {
             @Override
             public void sendUdp(Address to, ByteBuffer packet) {
-                outbox.sendUdp(to, send(to, packet, config.get(PACKET_BYTES)));
+                outbox.sendUdp(to, send(to, packet, config.get(PACKET_BYTES) - WireFormat.ENCRYPTION_BYTES));
             }
 
             @Override

@@ -73,7 +73,7 @@ public final class PacketSender {
         this.peerVersions = new PeerVersions(context.wireVersions(), members);
         this.roundTrips = new RoundTrips(context, members);
         String cluster = context.config().cluster();
-        this.udp = new PacketWriter(cluster, config.get(PACKET_BYTES));
+        this.udp = new PacketWriter(cluster, config.get(PACKET_BYTES) - WireFormat.ENCRYPTION_BYTES);
         this.tcp = new PacketWriter(cluster, WireFormat.MAX_TCP_BYTES);
         int bytes = config.get(BYTES_PER_SECOND);
         this.byteLimit = new TokenBucket(context.timers(), bytes, bytes, bytes);
@@ -96,7 +96,7 @@ public final class PacketSender {
 
     /** Bytes available in a UDP packet for its content, such as metadata or a list of nodes. */
     public int udpRoom() {
-        return config.get(PACKET_BYTES) - MAX_OVERHEAD_BYTES;
+        return config.get(PACKET_BYTES) - WireFormat.ENCRYPTION_BYTES - MAX_OVERHEAD_BYTES;
     }
 
     /**

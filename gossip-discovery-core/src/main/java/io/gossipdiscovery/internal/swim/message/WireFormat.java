@@ -20,6 +20,9 @@ public final class WireFormat {
     /** The letters "GD", with which each packet starts. */
     public static final short MAGIC = 0x4744;
 
+    /** The number of bytes by which encryption enlarges a packet. */
+    public static final int ENCRYPTION_BYTES = 23;
+
     /** Maximum size of a packet that travels by TCP. */
     public static final int MAX_TCP_BYTES = 2 << 20;
 

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PacketCipher {
     /** Number of bytes that encryption adds to a packet. */
-    public static final int ADDED_BYTES = 23;
+    public static final int ADDED_BYTES = WireFormat.ENCRYPTION_BYTES;
 
     /** The letters "GS", with which each encrypted packet starts. */
     static final short MAGIC = 0x4753;
