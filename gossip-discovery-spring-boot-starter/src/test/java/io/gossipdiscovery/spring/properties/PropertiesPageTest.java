@@ -83,7 +83,9 @@ class PropertiesPageTest {
     private static String row(String name, Map<?, ?> property) {
         Object value = property.get("defaultValue");
         String cell = value == null ? " " : " `" + value + "` ";
-        return "| `" + name + "` |" + cell + "| " + property.get("description") + " |\n";
+        // The introduction of the last table says this for all of its rows.
+String meaning = property.get("description").toString().replace(" This property may change in any release.", "");
+return "| `" + name + "` |" + cell + "| " + meaning + " |\n";
     }
 
     @Test
