@@ -110,10 +110,10 @@ public final class Setting<T> {
     public static final Setting<Integer> EXTRA_COPIES = between("dissemination.extra-copies", 3, 1, 20);
 
     /**
-     * The maximum size of a UDP packet, including its encryption. The default fits the smallest MTU of IPv6, and so also VXLAN and
-     * WireGuard.
+     * The maximum size of a UDP packet, including its encryption. The default fits VXLAN and WireGuard, and still has
+     * room for the hashes of all buckets of a sync.
      */
-    public static final Setting<Integer> PACKET_BYTES = between("dissemination.packet-bytes", 1232, 512, 1400);
+    public static final Setting<Integer> PACKET_BYTES = between("dissemination.packet-bytes", 1252, 512, 1400);
 
     /** Whether nodes push rumors, pull them, or both. */
     public static final Setting<DisseminationMode> DISSEMINATION_MODE =

@@ -10,7 +10,6 @@ import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -90,10 +89,6 @@ public final class CatalogDriver implements MemberListener {
 
     Optional<Member> member(Address address) {
         return members.at(address);
-    }
-
-    int count(MemberStatus status) {
-        return members.count(status);
     }
 
     Collection<Member> membersWithProblems() {

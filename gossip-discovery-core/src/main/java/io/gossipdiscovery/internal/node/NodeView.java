@@ -6,7 +6,6 @@ import io.gossipdiscovery.internal.swim.Swim;
 import io.gossipdiscovery.internal.swim.runtime.SwimListener;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.model.Subscription;
 import java.util.List;
@@ -53,10 +52,6 @@ final class NodeView implements SwimListener {
 
     Optional<Member> member(Address address) {
         return driver.member(address);
-    }
-
-    int count(MemberStatus status) {
-        return driver.count(status);
     }
 
     CatalogSnapshot catalog() {

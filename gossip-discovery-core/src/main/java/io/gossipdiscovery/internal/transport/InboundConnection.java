@@ -33,6 +33,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
     private final Decoder decoder = new Decoder();
     private final Queue<ByteBuffer> answer = new ArrayDeque<>(0);
     private boolean isReading = true;
+    private boolean isWaiting;
     private boolean hasReceivedBytes;
 
     InboundConnection(TcpServer server, Channel channel, Address from) {
@@ -81,7 +82,8 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
      */
     private void answerInTurn(ByteBuffer request) {
         long start = System.nanoTime();
-        if (channel.isOpen() && start - server.restedNanos < 0) {
+        isWaiting = channel.isOpen() && start - server.restedNanos < 0;
+        if (isWaiting) {
             Runnable retry = server.eventLoop.guarded(() -> answerInTurn(request));
             server.eventLoop.schedule(retry, server.restedNanos - start, TimeUnit.NANOSECONDS);
         } else if (channel.isOpen()) {
@@ -160,6 +162,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
     /** Closes the connection to make room for a newer one. */
     void displace() {
+        isReading |= isWaiting; // so that the loss of its request is counted
         reject(DropReason.CAPACITY);
     }
 

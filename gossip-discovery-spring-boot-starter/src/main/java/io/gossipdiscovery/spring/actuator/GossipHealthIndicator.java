@@ -71,7 +71,7 @@ public final class GossipHealthIndicator implements HealthIndicator, AopInfrastr
                         "problems", bounded(diagnostics.problems().stream().map(Problem::text)))
                 .withDetail("self", running.self().toString())
                 .withDetail("cluster", node.cluster())
-                .withDetail("peers", peers(running))
+                .withDetail("peers", (long) diagnostics.peers())
                 .withDetail("members", countByStatus(diagnostics))
                 .withDetail("localHealth", running.diagnostics().localHealth())
                 .withDetail("isolated", running.diagnostics().isIsolated())
@@ -92,16 +92,6 @@ public final class GossipHealthIndicator implements HealthIndicator, AopInfrastr
             first.set(MAX_LISTED, "and more");
         }
         return first;
-    }
-
-    /** Returns the number of other live nodes. */
-    private static long peers(Node running) {
-        NodeDiagnostics diagnostics = running.diagnostics();
-        boolean isLive = diagnostics
-                .member(running.self().address())
-                .filter(it -> it.status().isLive())
-                .isPresent();
-        return diagnostics.count(MemberStatus.ALIVE) + diagnostics.count(MemberStatus.SUSPECT) - (isLive ? 1L : 0L);
     }
 
     /** Returns instances of this application to which callers could not connect. */

@@ -84,8 +84,9 @@ class PropertiesPageTest {
         Object value = property.get("defaultValue");
         String cell = value == null ? " " : " `" + value + "` ";
         // The introduction of the last table says this for all of its rows.
-String meaning = property.get("description").toString().replace(" This property may change in any release.", "");
-return "| `" + name + "` |" + cell + "| " + meaning + " |\n";
+        String meaning =
+                property.get("description").toString().replace(" This property may change in any release.", "");
+        return "| `" + name + "` |" + cell + "| " + meaning + " |\n";
     }
 
     @Test

@@ -18,7 +18,7 @@ class SuitesTest {
     private static final Path ROOT = Path.of("../..");
     private static final Pattern TAG = Pattern.compile("@Tag\\(\"([^\"]*)\"\\)");
     private static final Pattern SUITE =
-            Pattern.compile("(?m)^\\| `(\\w+)` \\|.*`mvn verify (?:-Psuites )?-Dgroups=\\1`");
+            Pattern.compile("(?m)^\\| `(\\w+)` \\|.*`(?:mvn verify (?:-Psuites )?-Dgroups=|\\.ci/run )\\1`");
     private static final Pattern TEST_METHOD =
             Pattern.compile("(?m)^ +@(Test|ParameterizedTest|RandomSeeds|FuzzTest)\\b");
 

@@ -241,9 +241,9 @@ public final class Codec {
         Iterator<Map.Entry<String, String>> entries = value.entrySet().iterator();
         for (long left = varint(value.size()); left > 0; left--) {
             Map.Entry<String, String> entry = isReading ? Map.entry("", "") : entries.next();
-            copy.put(
-                    name(entry.getKey()),
-                    text(entry.getValue(), Limits.METADATA_BYTES).intern());
+            String name = name(entry.getKey());
+            String text = text(entry.getValue(), Limits.METADATA_BYTES);
+            copy.put(name, isReading ? text.intern() : text);
         }
         return copy;
     }

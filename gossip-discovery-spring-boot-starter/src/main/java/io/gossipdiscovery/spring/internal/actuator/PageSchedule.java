@@ -10,8 +10,8 @@ final class PageSchedule {
 
     static final Duration MIN_PAUSE = Duration.ofSeconds(1);
 
-    /** At this pause, further pages exceed the {@link #SHARE}. */
-    static final Duration MAX_PAUSE = Duration.ofMinutes(5);
+    /** A page notices a stopped node only after its pause. At this limit, further pages exceed the {@link #SHARE}. */
+    static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
     /** The share of one core that all pages together may use. */
     static final double SHARE = 0.025;

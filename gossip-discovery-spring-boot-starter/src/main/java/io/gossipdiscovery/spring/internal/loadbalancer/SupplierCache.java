@@ -95,12 +95,13 @@ public final class SupplierCache implements LoadBalancerCacheManager, AopInfrast
         // after such a change a result is stored, the sooner it expires.
         long lifeNanos = Math.min(maxAgeNanos, last.createdNanos - last.changedNanos);
         if (latest != last.basis) {
-            if (!last.hasOnlyOwnInstances || !latest.all(service).equals(last.basis.all(service))) {
-                return renew(latest, lookups.get() > 0 ? now : last.changedNanos, now);
-            }
-            lifeNanos = Math.min(lifeNanos, OTHER_CHANGES_NANOS);
+            boolean isUnaffected =
+                    last.hasOnlyOwnInstances && latest.all(service).equals(last.basis.all(service));
+            lifeNanos = isUnaffected ? Math.min(lifeNanos, OTHER_CHANGES_NANOS) : Long.MIN_VALUE;
         }
-        return now - last.createdNanos < lifeNanos ? last : renew(latest, last.changedNanos, now);
+        return now - last.createdNanos < lifeNanos
+                ? last
+                : renew(latest, latest != last.basis && lookups.get() > 0 ? now : last.changedNanos, now);
     }
 
     private Cache renew(Catalog latest, long changedNanos, long now) {

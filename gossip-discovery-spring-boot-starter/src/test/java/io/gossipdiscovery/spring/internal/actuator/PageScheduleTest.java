@@ -17,7 +17,7 @@ class PageScheduleTest {
     private static final long HOUR = Duration.ofHours(1).toNanos();
 
     @ParameterizedTest(name = "{0} pages, {1} members")
-    @CsvSource({"1, 50", "200, 50", "1, 500", "30, 500", "1, 10000", "7, 10000", "50, 10000"})
+    @CsvSource({"1, 50", "200, 50", "1, 500", "30, 500", "1, 10000", "7, 10000", "10, 10000"})
     void allPagesTogetherStayWithinTheShareAndTakeTurns(int pages, int members) {
         record Turn(long nanos, int page) {}
         PageSchedule schedule = new PageSchedule(0);
