@@ -44,8 +44,8 @@ public final class InterfaceBenchmarks {
 
     /** The stand-ins listen on all addresses and on fixed ports, which is safe only in a network of their own. */
     private static int runInNamespace() throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(
-                List.of(ChildProcess.java(), "-Xms2g", "-Xmx6g", "-XX:+UseParallelGC", "-Dfile.encoding=UTF-8"));
+        // A simulation keeps nearly all of its heap, so the young generation is small.
+List<String> command = new ArrayList<>(List.of(ChildProcess.java(), "-Xms6g", "-Xmx6g", "-Xmn600m", "-XX:+UseParallelGC", "-XX:+UseTransparentHugePages", "-Dfile.encoding=UTF-8"));
         System.getProperties().stringPropertyNames().stream()
                 .filter(it -> it.startsWith("bench"))
                 .forEach(it -> command.add("-D" + it + "=" + System.getProperty(it)));
