@@ -84,9 +84,6 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
     private final PacketReader reader = new PacketReader(CONFIG.cluster());
     private final PacketWriter writer = new PacketWriter(CONFIG.cluster(), WireFormat.MAX_TCP_BYTES);
 
-    /** The one peer that is not scripted, or null. */
-    private MeasuredNode partner;
-
     private int peers;
     private long version = 1;
     private long now;
@@ -94,7 +91,6 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
     private long allocatedBytes;
     private long packets;
     private long cpuNanos;
-    private long receivedBytes;
 
     private MeasuredNode(int number, int instances, int replicas) {
         this.replicas = replicas;
@@ -178,20 +174,6 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
         });
         assertThat(visibilities).hasSize(repeats).containsOnly(new Visibility(peers, peers));
         return cost;
-    }
-
-    /** Returns the bytes that a new node receives until it knows all members of this one. */
-    long bytesToJoin() {
-        MeasuredNode joining = new MeasuredNode(2, instances, replicas);
-        joining.partner = this;
-        partner = joining;
-        joining.handle(() -> joining.swim.setSeeds(0, List.of(self.address())));
-        while (joining.swim.viewHash() != swim.viewHash()) {
-            assertThat(Duration.ofNanos(joining.now)).isLessThan(Duration.ofMinutes(1));
-            joining.run(Duration.ofMillis(10));
-            run(Duration.ofMillis(10));
-        }
-        return joining.receivedBytes;
     }
 
     /**
@@ -284,11 +266,8 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
     private void deliver() {
         for (Sent it = sent.poll(); it != null; it = sent.poll()) {
             Packet packet = reader.read(it.transport, self.address(), it.bytes);
-            if (partner != null && it.to.equals(partner.self.address())) {
-                partner.receive(it.transport, self, it.bytes);
-            } else if (packet.message() instanceof Message.Ping ping) {
-                long hash = partner == null || peers > 0 ? swim.viewHash() : partner.swim.viewHash();
-                receive(it.transport, new NodeId(it.to, 1), new Message.Ack(ping.sequence(), hash, 1));
+            if (packet.message() instanceof Message.Ping ping) {
+                receive(it.transport, new NodeId(it.to, 1), new Message.Ack(ping.sequence(), swim.viewHash(), 1));
             }
         }
     }
@@ -300,7 +279,6 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
     }
 
     private void receive(TransportKind transport, NodeId from, ByteBuffer bytes) {
-        receivedBytes += bytes.remaining();
         handle(() -> swim.receive(now, transport, from.address(), bytes));
     }
 

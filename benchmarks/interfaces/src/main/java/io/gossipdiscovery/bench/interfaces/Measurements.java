@@ -194,14 +194,24 @@ final class Measurements {
         add(what, cost.per(seconds), ", traffic " + Results.size((CommandLines.loopbackBytes() - bytes) / seconds));
     }
 
-    /** A node shares a survey's result for five seconds, so the measured request waits for the last one to expire. */
+    /** Measures an open page from one survey of the calls to the next, because the node decides when it asks again. */
     private void survey() throws Exception {
         OpenPage page = new OpenPage(deployment);
-        page.poll();
-        Thread.sleep(6_000);
-        long packets = deployment.standIns.packets();
-        Cost cost = deployment.costOf(page::poll);
-        add("a survey of calls", cost, ", " + (deployment.standIns.packets() - packets) + " packets");
+        pollUntilSurvey(page);
+        long start = System.nanoTime();
+        Cost cost = deployment.costOf(() -> pollUntilSurvey(page));
+        long nanos = System.nanoTime() - start;
+        add("1 page with surveys, a second", cost.per(nanos / 1e9), ", a survey every " + Results.time(nanos));
+    }
+
+    private void pollUntilSurvey(OpenPage page) throws IOException, InterruptedException {
+        long queries = deployment.standIns.queries();
+        long end = System.nanoTime() + Deployment.LIMIT.toNanos();
+        while (deployment.standIns.queries() == queries) {
+            Assert.state(System.nanoTime() < end, "The page starts no survey");
+            page.poll();
+            OpenPage.awaitNext(List.of(page));
+        }
     }
 
     /** Returns what the application spends as the seed, until each client has the catalog. */
@@ -231,7 +241,7 @@ final class Measurements {
         return cost;
     }
 
-    /** Returns the number of changes. Eureka's client has none, as it would fetch them only every 30 seconds. */
+    /** Returns the number of changes. Eureka's client sees none, which spares it the work of its fetch every 30 seconds. */
     private int during(String service, Deployment.Action action) throws Exception {
         Rollout rollout = new Rollout(deployment.standIns, service);
         try {

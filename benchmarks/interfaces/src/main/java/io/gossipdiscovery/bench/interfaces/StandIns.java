@@ -76,6 +76,7 @@ final class StandIns implements Outbox, AutoCloseable {
     private final Map<String, List<Packet>> answers = new ConcurrentHashMap<>();
     private final Queue<Runnable> ownAcks = new ArrayDeque<>();
     private final AtomicLong packets = new AtomicLong();
+private final AtomicLong queries = new AtomicLong();
     private StandIn addressed;
     private volatile @Nullable NodeId application;
 
@@ -108,7 +109,11 @@ final class StandIns implements Outbox, AutoCloseable {
         return packets.get();
     }
 
-    /** Restarts the members of a service in turn, and gossips each change to the application once. */
+    long queries() {
+return queries.get();
+}
+
+/** Restarts the members of a service in turn, and gossips each change to the application once. */
     void change(String service, int number) {
         List<StandIn> replicas = members.stream()
                 .skip(1) // the shared protocol has the id of the first member
@@ -243,6 +248,7 @@ final class StandIns implements Outbox, AutoCloseable {
         if (packet.message() instanceof Message.PingRequest it) {
             reply = new Message.Ack(it.sequence(), swim.viewHash(), 0);
         } else if (packet.message() instanceof Message.Query it) {
+queries.incrementAndGet();
             byte[] response = it.name().endsWith(".calls") ? CallReports.of(to.service()) : it.payload();
             reply = new Message.QueryResponse(it.sequence(), response);
         } else if (packet.message() instanceof Message.Events it) {
