@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.springframework.util.Assert;
 
@@ -136,6 +137,9 @@ final class Deployment implements AutoCloseable {
         application.close();
         standIns.close();
         eureka.stop(0);
-        grpc.shutdownNow();
+        // The next deployment needs the port.
+while (!grpc.shutdownNow().isTerminated()) {
+LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+}
     }
 }

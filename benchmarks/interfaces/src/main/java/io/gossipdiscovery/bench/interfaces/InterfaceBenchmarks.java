@@ -24,7 +24,11 @@ public final class InterfaceBenchmarks {
         if (!List.of(arguments).contains(INSIDE)) {
             System.exit(runInNamespace());
         }
-        List<Integer> sizes = Stream.of(
+        Thread.currentThread().setUncaughtExceptionHandler((thread, e) -> {
+e.printStackTrace();
+System.exit(1); // the threads of the servers would keep the process alive
+});
+List<Integer> sizes = Stream.of(
                         System.getProperty("bench.members", "50,500,10000").split(","))
                 .map(Integer::valueOf)
                 .toList();

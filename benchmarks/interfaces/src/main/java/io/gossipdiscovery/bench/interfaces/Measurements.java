@@ -10,10 +10,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.util.Assert;
 
 /** Takes the measurements of one deployment. Unless a row says otherwise, it has CPU time and allocated bytes. */
 final class Measurements {
-    private static final int WINDOW_SECONDS = 4;
+    /** Two runs of an application differ by more heap than fewer members need. */
+private static final int MIN_MEMBERS_FOR_HEAP = 500;
+
+private static final int WINDOW_SECONDS = 4;
     private static final String FIFTY_A_SECOND = " 150 PT0.02S";
 
     private final Deployment deployment;
@@ -92,7 +96,9 @@ final class Measurements {
     private void heap(String what) throws InterruptedException {
         double bytes = deployment.ask("heap").bytes();
         double each = (bytes - heapOfSmallest) / (deployment.shape.members() - Shape.SMALLEST);
-        add(what, each, Results.size(each) + ", " + Results.size(bytes) + " in all");
+        if (deployment.shape.members() >= MIN_MEMBERS_FOR_HEAP) {
+add(what, each, Results.size(each) + ", " + Results.size(bytes) + " in all");
+}
     }
 
     /** Includes the idle work of the same time. */
@@ -197,8 +203,9 @@ final class Measurements {
     /** Measures an open page from one survey of the calls to the next, because the node decides when it asks again. */
     private void survey() throws Exception {
         OpenPage page = new OpenPage(deployment);
-        pollUntilSurvey(page);
-        long start = System.nanoTime();
+        pollUntilSurvey(page); // gets the whole cluster too, and a longer pause
+pollUntilSurvey(page);
+long start = System.nanoTime();
         Cost cost = deployment.costOf(() -> pollUntilSurvey(page));
         long nanos = System.nanoTime() - start;
         add("1 page with surveys, a second", cost.per(nanos / 1e9), ", a survey every " + Results.time(nanos));
