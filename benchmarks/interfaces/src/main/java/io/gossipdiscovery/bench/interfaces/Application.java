@@ -140,16 +140,19 @@ class Application {
         for (int quiet = 0; quiet < QUIET_ROUNDS && rounds.size() < MAX_ROUNDS; ) {
             long compiled = COMPILER.getTotalCompilationTime();
             Cost before = ownUsage();
-            // A round lasts for CPU time, so that it warms up as much on a busy machine, unless the operation mostly waits.
-long cpuEnd = THREADS.getCurrentThreadCpuTime() + ROUND_NANOS;
-long end = System.nanoTime() + 5 * ROUND_NANOS;
+            // A round lasts for CPU time, so that it warms up as much on a busy machine, unless the operation mostly
+            // waits.
+            long cpuEnd = THREADS.getCurrentThreadCpuTime() + ROUND_NANOS;
+            long end = System.nanoTime() + 5 * ROUND_NANOS;
             long count = 0;
-            for (long batch = 1; THREADS.getCurrentThreadCpuTime() < cpuEnd && System.nanoTime() < end; batch = count / 2 + 1) {
+            for (long batch = 1;
+                    THREADS.getCurrentThreadCpuTime() < cpuEnd && System.nanoTime() < end;
+                    batch = count / 2 + 1) {
                 for (long i = 0; i < batch; i++, count++) {
                     result = operation.get();
                 }
             }
-            rounds.add(ownUsage().minus(before).per(count));
+            rounds.add(ownUsage().minus(before).per((double) count));
             quiet = COMPILER.getTotalCompilationTime() - compiled < 10 ? quiet + 1 : 0;
         }
         return Collections.min(rounds, Comparator.comparingDouble(Cost::nanos));

@@ -102,7 +102,7 @@ final class CommandLines {
         String failure = !hasEnded ? ", NOT FINISHED" : exitCode != 0 ? ", EXIT CODE " + exitCode : "";
         String text = "%s, %s elapsed, traffic %s%s"
                 .formatted(Results.time(cpu), elapsed, Results.size(loopbackBytes() - bytes), failure);
-        results.add(what, setup, shape.members(), cpu, text);
+        results.add(what, setup, shape.members(), (double) cpu, text);
         if (exitCode != 0) {
             Files.readAllLines(output).stream().limit(3).forEach(it -> System.out.println("    " + it));
         }

@@ -138,8 +138,8 @@ final class Deployment implements AutoCloseable {
         standIns.close();
         eureka.stop(0);
         // The next deployment needs the port.
-while (!grpc.shutdownNow().isTerminated()) {
-LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-}
+        while (!grpc.shutdownNow().isTerminated()) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+        }
     }
 }

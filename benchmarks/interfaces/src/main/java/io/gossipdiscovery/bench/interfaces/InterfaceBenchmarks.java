@@ -25,10 +25,10 @@ public final class InterfaceBenchmarks {
             System.exit(runInNamespace());
         }
         Thread.currentThread().setUncaughtExceptionHandler((thread, e) -> {
-e.printStackTrace();
-System.exit(1); // the threads of the servers would keep the process alive
-});
-List<Integer> sizes = Stream.of(
+            e.printStackTrace();
+            System.exit(1); // the threads of the servers would keep the process alive
+        });
+        List<Integer> sizes = Stream.of(
                         System.getProperty("bench.members", "50,500,10000").split(","))
                 .map(Integer::valueOf)
                 .toList();
@@ -49,7 +49,14 @@ List<Integer> sizes = Stream.of(
     /** The stand-ins listen on all addresses and on fixed ports, which is safe only in a network of their own. */
     private static int runInNamespace() throws IOException, InterruptedException {
         // A simulation keeps nearly all of its heap, so the young generation is small.
-List<String> command = new ArrayList<>(List.of(ChildProcess.java(), "-Xms6g", "-Xmx6g", "-Xmn600m", "-XX:+UseParallelGC", "-XX:+UseTransparentHugePages", "-Dfile.encoding=UTF-8"));
+        List<String> command = new ArrayList<>(List.of(
+                ChildProcess.java(),
+                "-Xms6g",
+                "-Xmx6g",
+                "-Xmn600m",
+                "-XX:+UseParallelGC",
+                "-XX:+UseTransparentHugePages",
+                "-Dfile.encoding=UTF-8"));
         System.getProperties().stringPropertyNames().stream()
                 .filter(it -> it.startsWith("bench"))
                 .forEach(it -> command.add("-D" + it + "=" + System.getProperty(it)));

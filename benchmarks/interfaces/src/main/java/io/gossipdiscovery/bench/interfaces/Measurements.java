@@ -15,9 +15,9 @@ import org.springframework.util.Assert;
 /** Takes the measurements of one deployment. Unless a row says otherwise, it has CPU time and allocated bytes. */
 final class Measurements {
     /** Two runs of an application differ by more heap than fewer members need. */
-private static final int MIN_MEMBERS_FOR_HEAP = 500;
+    private static final int MIN_MEMBERS_FOR_HEAP = 500;
 
-private static final int WINDOW_SECONDS = 4;
+    private static final int WINDOW_SECONDS = 4;
     private static final String FIFTY_A_SECOND = " 150 PT0.02S";
 
     private final Deployment deployment;
@@ -90,15 +90,18 @@ private static final int WINDOW_SECONDS = 4;
         long start = System.nanoTime();
         deployment.stop();
         long nanos = System.nanoTime() - start;
-        add("stop", nanos, Results.time(nanos) + " elapsed, " + (deployment.standIns.packets() - packets) + " packets");
+        add(
+                "stop",
+                (double) nanos,
+                Results.time(nanos) + " elapsed, " + (deployment.standIns.packets() - packets) + " packets");
     }
 
     private void heap(String what) throws InterruptedException {
         double bytes = deployment.ask("heap").bytes();
         double each = (bytes - heapOfSmallest) / (deployment.shape.members() - Shape.SMALLEST);
         if (deployment.shape.members() >= MIN_MEMBERS_FOR_HEAP) {
-add(what, each, Results.size(each) + ", " + Results.size(bytes) + " in all");
-}
+            add(what, each, Results.size(each) + ", " + Results.size(bytes) + " in all");
+        }
     }
 
     /** Includes the idle work of the same time. */
@@ -204,8 +207,8 @@ add(what, each, Results.size(each) + ", " + Results.size(bytes) + " in all");
     private void survey() throws Exception {
         OpenPage page = new OpenPage(deployment);
         pollUntilSurvey(page); // gets the whole cluster too, and a longer pause
-pollUntilSurvey(page);
-long start = System.nanoTime();
+        pollUntilSurvey(page);
+        long start = System.nanoTime();
         Cost cost = deployment.costOf(() -> pollUntilSurvey(page));
         long nanos = System.nanoTime() - start;
         add("1 page with surveys, a second", cost.per(nanos / 1e9), ", a survey every " + Results.time(nanos));

@@ -55,8 +55,16 @@ final class Results {
         return constant.name().toLowerCase(Locale.ROOT);
     }
 
+    static String time(long nanos) {
+        return time((double) nanos);
+    }
+
     static String time(double nanos) {
         return scaled(nanos, "ns", "µs", "ms", "s");
+    }
+
+    static String size(long bytes) {
+        return size((double) bytes);
     }
 
     static String size(double bytes) {

@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -76,7 +77,7 @@ final class StandIns implements Outbox, AutoCloseable {
     private final Map<String, List<Packet>> answers = new ConcurrentHashMap<>();
     private final Queue<Runnable> ownAcks = new ArrayDeque<>();
     private final AtomicLong packets = new AtomicLong();
-private final AtomicLong queries = new AtomicLong();
+    private final Set<Long> queries = ConcurrentHashMap.newKeySet();
     private StandIn addressed;
     private volatile @Nullable NodeId application;
 
@@ -109,11 +110,12 @@ private final AtomicLong queries = new AtomicLong();
         return packets.get();
     }
 
+    /** Returns the number of different queries, each of which may have reached many stand-ins. */
     long queries() {
-return queries.get();
-}
+        return queries.size();
+    }
 
-/** Restarts the members of a service in turn, and gossips each change to the application once. */
+    /** Restarts the members of a service in turn, and gossips each change to the application once. */
     void change(String service, int number) {
         List<StandIn> replicas = members.stream()
                 .skip(1) // the shared protocol has the id of the first member
@@ -248,7 +250,7 @@ return queries.get();
         if (packet.message() instanceof Message.PingRequest it) {
             reply = new Message.Ack(it.sequence(), swim.viewHash(), 0);
         } else if (packet.message() instanceof Message.Query it) {
-queries.incrementAndGet();
+            queries.add(it.sequence());
             byte[] response = it.name().endsWith(".calls") ? CallReports.of(to.service()) : it.payload();
             reply = new Message.QueryResponse(it.sequence(), response);
         } else if (packet.message() instanceof Message.Events it) {
