@@ -24,6 +24,7 @@
         <bench>all</bench>
         <!-- Names of the enum Setup in lower case. -->
         <bench.setups>starter,calls,migration,eureka,consul</bench.setups>
+        <!-- A simulation needs about 1 kB for each pair of members, so it must set smaller sizes. -->
         <bench.members>50,500,10000</bench.members>
         <!-- The instances of each service, and the bytes of additional metadata in each instance. -->
         <bench.replicas>10</bench.replicas>
