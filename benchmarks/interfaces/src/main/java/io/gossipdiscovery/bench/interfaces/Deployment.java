@@ -51,7 +51,9 @@ final class Deployment implements AutoCloseable {
     }
 
     private List<String> command() {
-        List<String> command = new ArrayList<>(List.of(ChildProcess.java(), "-Xms1g", "-Xmx1g", "-XX:+UseSerialGC"));
+        // By default, this collector leaves dead objects in place, which would count as used heap.
+        List<String> command = new ArrayList<>(
+                List.of(ChildProcess.java(), "-Xms1g", "-Xmx1g", "-XX:+UseSerialGC", "-XX:MarkSweepDeadRatio=0"));
         Stream.of(System.getProperty("bench.jvm", "").split(" "))
                 .filter(it -> !it.isEmpty())
                 .forEach(command::add);
