@@ -5,7 +5,7 @@ import { checkAnchors, copyJavadoc, copyPages, decisions, javadoc, link, reposit
 const part = (text, folder, ...names) => ({ text, items: names.map((name) => link(`docs/${folder}/${name}.md`)) });
 
 const guide = part('Guide', 'guide', 'start', 'switch', 'calling-services', 'configure', 'production', 'kubernetes', 'operate', 'troubleshooting', 'how-it-works');
-const reference = part('Reference', 'reference', 'properties', 'monitoring', 'starter', 'benchmarks');
+const reference = part('Reference', 'reference', 'properties', 'monitoring', 'starter');
 const extensions = part('Extensions', 'extensions', 'calls', 'grpc', 'events', 'migration', 'other-languages', 'spring-boot-admin', 'plain-java');
 const internals = part('Internals', 'internals', 'protocol', 'wire-format', 'guarantees', 'benchmarks', 'glossary');
 internals.items.push(...['ARCHITECTURE.md', 'CONTRIBUTING.md', 'RELEASING.md'].map(link), { text: 'Decisions', collapsed: true, items: decisions.map(link) });

@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,13 +33,14 @@ record Page(Path repository) {
         }
         Path libraries = repository.resolve("benchmarks/libraries/target");
         Map<String, String> blocks = new LinkedHashMap<>();
-        blocks.put("run", describeRun());
         blocks.put("libraries", Files.readString(libraries.resolve("tables.md")));
         blocks.put("cluster", table("kill", "silent-host", "freeze", "leave", "metadata", "loss", "partition"));
 
         blocks.put("large-cluster", table("1000-nodes"));
         measure("outlier");
-        blocks.put("outlier", Files.readString(FaultyInstance.directory().resolve("tables.md")));
+        blocks.put(
+                "outlier",
+                withoutLimits(Files.readString(FaultyInstance.directory().resolve("tables.md"))));
         blocks.put("cost", table("cost"));
         writeBlocks(blocks);
         writeRegistries();
@@ -53,9 +53,7 @@ record Page(Path repository) {
     /** Measures only the comparison with the registries, and writes its table and its chart. */
     void writeRegistries() throws Exception {
         Map<String, List<Row>> registries = FailedCalls.compare();
-        writeBlocks(Map.of(
-                "registries",
-                "Measured at commit `%s` on %s.%n%n%s".formatted(commit(), LocalDate.now(), table(registries))));
+        writeBlocks(Map.of("registries", table(registries)));
 
         DefaultCategoryDataset failed = new DefaultCategoryDataset();
         registries.forEach((name, rows) ->
@@ -91,13 +89,9 @@ record Page(Path repository) {
                 StandardCopyOption.REPLACE_EXISTING);
     }
 
-    private String describeRun() throws IOException {
-        return ("Tables that name no other run come from one run of commit `%s` on %s, with %d cores and JDK %s.")
-                .formatted(
-                        commit(),
-                        LocalDate.now(),
-                        Runtime.getRuntime().availableProcessors(),
-                        Runtime.version().feature());
+    /** Keeps the first four columns, which have the measurements. The others compare them with the benchmark's limits. */
+    private static String withoutLimits(String tables) {
+        return tables.replaceAll("(?m)^((?:\\|[^|\\n]*){4}\\|).*$", "$1");
     }
 
     private String commit() throws IOException {

@@ -7,7 +7,6 @@ import io.gossipdiscovery.bench.report.Row;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -116,10 +115,9 @@ public final class FaultyInstance implements Benchmark {
     private synchronized String describeRun(long seed) {
         return String.format(
                 Locale.ROOT,
-                "One run with seed %d on %s, with %d cores and JDK %d."
+                "One run with seed %d, with %d cores and JDK %d."
                         + " The load average of the machine was %.1f to %.1f, and %.1f on average.",
                 seed,
-                LocalDate.now(),
                 Runtime.getRuntime().availableProcessors(),
                 Runtime.version().feature(),
                 loadAverage.getMin(),
