@@ -8,7 +8,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,32 +50,14 @@ public enum SpringLine {
         }
     }
 
-    /** Asks Maven the first time. Test classes that run at the same time may both do so. */
-    private synchronized String classPath() throws IOException {
-        Path known = Programs.FOLDER.resolve("class-path-" + boot + "-" + cloud + ".txt");
+    private String classPath() throws IOException {
         Path folder = Files.createTempDirectory(Files.createDirectories(Programs.FOLDER), "spring");
-        if (!Files.exists(known)) {
-            copy("/clients/pom.xml", folder.resolve("pom.xml"));
-            Path output = folder.resolve("class-path.txt");
-            Programs.run(
-                    Path.of("."),
-                    "mvn",
-                    "--batch-mode",
-                    "--quiet",
-                    "--file=" + folder.resolve("pom.xml"),
-                    "-Dmaven.repo.local=" + Build.property("settings.localRepository"),
-                    "-Dboot=" + boot,
-                    "-Dcloud=" + cloud,
-                    "-Dmdep.outputFile=" + output,
-                    "dependency:build-classpath");
-            Files.move(output, known, StandardCopyOption.ATOMIC_MOVE);
-        }
         String file = OldApplication.class.getName().replace('.', '/') + ".class";
         copy("/" + file, folder.resolve(file));
-        return folder + File.pathSeparator + Files.readString(known).strip();
+        return folder + File.pathSeparator + ClassPaths.of("pom.xml", "boot=" + boot, "cloud=" + cloud);
     }
 
-    private static void copy(String resource, Path to) throws IOException {
+    static void copy(String resource, Path to) throws IOException {
         Files.createDirectories(to.getParent());
         try (InputStream in = SpringLine.class.getResourceAsStream(resource)) {
             Files.write(to, in.readAllBytes());

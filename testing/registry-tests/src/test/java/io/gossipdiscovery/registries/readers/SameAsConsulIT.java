@@ -9,9 +9,12 @@ import com.google.gson.JsonParser;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.processes.ChildProcess;
+import io.gossipdiscovery.registries.clients.ClassPaths;
 import io.gossipdiscovery.registries.clients.Programs;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,6 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends the same requests to a real Consul and to the bridge, which have the same instance. */
@@ -118,6 +122,70 @@ class SameAsConsulIT {
             assertThat(ourFields.size() > 1).as("has content").isEqualTo(theirFields.size() > 1);
             assertThat(headers(ours)).isEqualTo(headers(theirs));
         }
+    }
+
+    @Tag("release")
+    @ParameterizedTest
+    @CsvSource({"com.orbitz.consul, 1.5.3, com.orbitz.consul", "org.kiwiproject, 1.12.1, org.kiwiproject.consul"})
+    void aJavaClientReadsTheSameAndItsCachesFollowAChange(
+            String group, String version, String javaPackage, @TempDir Path directory) throws Exception {
+        String classPath = ClassPaths.of("consul-client.xml", "client.group=" + group, "client.version=" + version);
+        String source = Files.readString(Path.of("src/test/resources/clients/ConsulReader.java.txt"));
+        Path program =
+                Files.writeString(directory.resolve("ConsulReader.java"), source.replace("PACKAGE", javaPackage));
+        for (int port : List.of(PORT, shop.port(Api.CONSUL))) {
+            String who = port == PORT ? "consul" : "bridge";
+            String service = group.replace('.', '-') + "-" + who;
+            registerAtBoth(service, "a", Shop.FIRST);
+            List<String> arguments = List.of("-cp", classPath, program.toString(), "http://127.0.0.1:" + port, service);
+            try (ChildProcess reader =
+                    Programs.start(who, ChildProcess.jvm(arguments).command())) {
+                awaitLines(
+                        reader,
+                        "self: [dc1]",
+                        "registered: [true]",
+                        "leader: [true]",
+                        "datacenters: [dc1]",
+                        "wan: [true]",
+                        "tags: [new]",
+                        "catalog: [127.0.0.2]",
+                        "health: [127.0.0.2]",
+                        "headers: [true]",
+                        "checks: [passing]",
+                        "health cache: [127.0.0.2]",
+                        "catalog cache: [127.0.0.2]",
+                        "check cache: [%s-a]".formatted(service),
+                        "node cache: [dc1]");
+
+                registerAtBoth(service, "b", Shop.SECOND);
+
+                awaitLines(
+                        reader,
+                        "health cache: [127.0.0.2, 127.0.0.3]",
+                        "catalog cache: [127.0.0.2, 127.0.0.3]",
+                        "check cache: [%s-a, %s-b]".formatted(service, service));
+            }
+        }
+        shop.assertNothingRefused();
+    }
+
+    private static void registerAtBoth(String service, String suffix, String host) throws Exception {
+        String id = service + "-" + suffix;
+        shop.start(Instance.of(service, id, host, 80).withMetadata(Map.of("tag.0", "new")));
+        String registration = REGISTRATION
+                .replace("\"a\"", '"' + id + '"')
+                .replace("orders", service)
+                .replace(Shop.FIRST, host);
+        Shop.send(PORT, "PUT", "/v1/agent/service/register", registration);
+        await().atMost(Shop.LIMIT)
+                .until(() -> Shop.send(PORT, "GET", "/v1/health/state/passing", "")
+                        .body()
+                        .contains("service:" + id));
+    }
+
+    private static void awaitLines(ChildProcess program, String... lines) {
+        await().atMost(Shop.LIMIT)
+                .untilAsserted(() -> assertThat(program.output().lines()).contains(lines));
     }
 
     /** Returns the path and type of each value. */

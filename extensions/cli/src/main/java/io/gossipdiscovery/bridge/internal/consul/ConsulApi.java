@@ -195,7 +195,7 @@ public final class ConsulApi implements RequestHandler {
                         Set.of(),
                         false,
                         all -> json.byId(all.toList()).toString());
-            case "agent/self" -> fixed(json.self(self));
+            case "agent/self" -> fixed(json.self(context.node().self().address()));
             case "status/leader" -> fixed(new JsonPrimitive(self));
             case "status/peers" -> fixed(ConsulJson.texts(List.of(self)));
             case "health/service", "health/checks", "health/state", "catalog/service" ->

@@ -3,7 +3,10 @@ package io.gossipdiscovery.bridge.internal.consul;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -47,7 +50,10 @@ record ConsulJson(String datacenter) {
         json.addProperty("Node", entry.node());
         json.addProperty("Address", entry.instance().host());
         json.addProperty("Datacenter", datacenter);
-        json.add("TaggedAddresses", new JsonObject());
+        JsonObject addresses = new JsonObject();
+        List.of("lan", "wan")
+                .forEach(it -> addresses.addProperty(it, entry.instance().host()));
+        json.add("TaggedAddresses", addresses);
         json.add("Meta", new JsonObject());
         return json;
     }
@@ -128,14 +134,14 @@ record ConsulJson(String datacenter) {
     }
 
     /** Builds the response of Consul's {@code agent/self} endpoint. */
-    JsonObject self(String name) {
-        JsonObject config = new JsonObject();
-        config.addProperty("Datacenter", datacenter);
-        config.addProperty("NodeName", name);
-        config.addProperty("NodeID", uuid(name));
-        JsonObject json = new JsonObject();
-        json.add("Config", config);
-        return json;
+    JsonElement self(Address address) {
+        // The clients of Orbitz and Kiwi require each of these fields. The versions are those of Consul 1.7.3.
+        return JsonParser.parseString("""
+                {"Config": {"Datacenter": %s, "NodeName": "%2$s", "NodeID": "%3$s", "Revision": "", "Server": false, "Version": "1.7.3"},
+                 "Member": {"Name": "%2$s", "Addr": "%4$s", "Port": %5$s, "Tags": {}, "Status": 1,
+                   "ProtocolMin": 1, "ProtocolMax": 5, "ProtocolCur": 2, "DelegateMin": 2, "DelegateMax": 5, "DelegateCur": 4},
+                 "DebugConfig": {}, "Meta": {}}""".formatted(
+                new JsonPrimitive(datacenter), address, uuid(address.toString()), address.host(), address.port()));
     }
 
     static JsonElement texts(Collection<String> texts) {
