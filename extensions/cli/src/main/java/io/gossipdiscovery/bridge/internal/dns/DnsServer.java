@@ -22,11 +22,19 @@ import io.netty.channel.socket.DatagramPacket;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +85,9 @@ public final class DnsServer {
     private final DnsAnswers answers;
     private final Limits limits;
 
+    /** The UDP sockets of a server that listens on all addresses, by their IP address. */
+    private final Map<String, ChannelFuture> sockets = new HashMap<>();
+
     private final FairLimit<Channel> connections;
     private final FairLimit<Channel> unsentBytes;
 
@@ -105,21 +116,19 @@ public final class DnsServer {
      * Opens the UDP and TCP ports and returns their common address. Must not be called on the event
      * loop.
      */
-    @SuppressWarnings("deprecation") // RCVBUF_ALLOCATOR has no replacement in Netty 4.1.
     public InetSocketAddress listen(InetSocketAddress address) {
+        boolean isWildcard = address.getAddress().isAnyLocalAddress();
+        InetAddress first = isWildcard ? NetUtil.LOCALHOST4 : address.getAddress();
         for (int attempt = 1; ; attempt++) {
-            ChannelFuture udp = new Bootstrap()
-                    .group(context.loop())
-                    .channel(NioDatagramChannel.class)
-                    .option(ChannelOption.SO_RCVBUF, UDP_BUFFER_BYTES)
-                    .option(
-                            ChannelOption.RCVBUF_ALLOCATOR,
-                            new FixedRecvByteBufAllocator(MAX_QUERY_BYTES).maxMessagesPerRead(UDP_READS_AT_ONCE))
-                    .handler(new Udp())
-                    .bind(address);
+            ChannelFuture udp = bindUdp(first, address.getPort());
             InetSocketAddress bound = ServerPorts.await(Api.DNS, address, udp);
             try {
-                return ServerPorts.listen(Api.DNS, bound, context.loop(), this::accept);
+                ServerPorts.listen(Api.DNS, bound, context.loop(), this::accept);
+                if (isWildcard) {
+                    sockets.put(first.getHostAddress(), udp);
+                    bindEachAddress(bound.getPort());
+                }
+                return bound;
             } catch (IllegalArgumentException e) {
                 udp.channel().close();
                 if (address.getPort() != 0 || attempt == MAX_ATTEMPTS) {
@@ -127,6 +136,53 @@ public final class DnsServer {
                 }
             }
         }
+    }
+
+    /**
+     * Opens a UDP socket for each address of the machine. Clients ignore a reply from another address
+     * than they have asked, and Java does not tell a wildcard socket which address that was.
+     */
+    private void bindEachAddress(int port) {
+        // Linux accepts these addresses, although no interface lists them.
+        for (int i = 1; i < 255; i++) {
+            sockets.computeIfAbsent(
+                    "127.0.0." + i, it -> bindUdp(NetUtil.createInetAddressFromIpAddressString(it), port));
+        }
+        followAddresses(port);
+        sockets.values().forEach(ChannelFuture::awaitUninterruptibly);
+        context.loop().scheduleWithFixedDelay(() -> followAddresses(port), 1, 1, TimeUnit.SECONDS);
+    }
+
+    private void followAddresses(int port) {
+        Set<String> gone = new HashSet<>(sockets.keySet());
+        try {
+            for (InetAddress address : NetworkInterface.networkInterfaces()
+                    .flatMap(NetworkInterface::inetAddresses)
+                    .toList()) {
+                String host = address.getHostAddress();
+                gone.remove(host);
+                // A new IPv6 address cannot be bound until the kernel has checked it for duplicates.
+                sockets.compute(host, (any, old) -> old == null || old.cause() != null ? bindUdp(address, port) : old);
+            }
+            gone.removeIf(host -> host.startsWith("127.0.0."));
+            gone.forEach(host ->
+                    Objects.requireNonNull(sockets.remove(host)).channel().close());
+        } catch (SocketException e) {
+            count(e);
+        }
+    }
+
+    @SuppressWarnings("deprecation") // RCVBUF_ALLOCATOR has no replacement in Netty 4.1.
+    private ChannelFuture bindUdp(InetAddress address, int port) {
+        return new Bootstrap()
+                .group(context.loop())
+                .channel(NioDatagramChannel.class)
+                .option(ChannelOption.SO_RCVBUF, UDP_BUFFER_BYTES)
+                .option(
+                        ChannelOption.RCVBUF_ALLOCATOR,
+                        new FixedRecvByteBufAllocator(MAX_QUERY_BYTES).maxMessagesPerRead(UDP_READS_AT_ONCE))
+                .handler(new Udp())
+                .bind(address, port);
     }
 
     private final class Udp extends SimpleChannelInboundHandler<DatagramPacket> {
