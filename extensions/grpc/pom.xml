@@ -24,7 +24,23 @@
         <!-- The same as in Spring Boot's BOM. Written here, because that of Spring Boot 4.0 lacks them. -->
         <grpc.version>1.84.1</grpc.version>
         <spring-grpc.version>1.1.2</spring-grpc.version>
+        <starters.group>org.springframework.boot</starters.group>
+        <starters.client>spring-boot-starter-grpc-client</starters.client>
+        <starters.server>spring-boot-starter-grpc-server</starters.server>
+        <starters.version>${spring-boot.version}</starters.version>
     </properties>
+
+    <dependencyManagement>
+        <dependencies>
+            <dependency>
+                <groupId>io.grpc</groupId>
+                <artifactId>grpc-bom</artifactId>
+                <version>${grpc.version}</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
+        </dependencies>
+    </dependencyManagement>
 
     <dependencies>
         <dependency>
@@ -39,13 +55,11 @@
         <dependency>
             <groupId>io.grpc</groupId>
             <artifactId>grpc-api</artifactId>
-            <version>${grpc.version}</version>
             <scope>provided</scope>
         </dependency>
         <dependency>
             <groupId>io.grpc</groupId>
             <artifactId>grpc-util</artifactId>
-            <version>${grpc.version}</version>
             <scope>provided</scope>
         </dependency>
         <!-- Optional, so that plain Java needs no Spring. -->
@@ -65,17 +79,16 @@
             <artifactId>jspecify</artifactId>
         </dependency>
 
-        <!-- With versions, so that Maven can read this POM in a build with Spring Boot 4.0. -->
         <dependency>
-            <groupId>org.springframework.boot</groupId>
-            <artifactId>spring-boot-starter-grpc-client</artifactId>
-            <version>${spring-boot.version}</version>
+            <groupId>${starters.group}</groupId>
+            <artifactId>${starters.client}</artifactId>
+            <version>${starters.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>
-            <groupId>org.springframework.boot</groupId>
-            <artifactId>spring-boot-starter-grpc-server</artifactId>
-            <version>${spring-boot.version}</version>
+            <groupId>${starters.group}</groupId>
+            <artifactId>${starters.server}</artifactId>
+            <version>${starters.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -117,4 +130,17 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- Before Spring Boot 4.1, Spring gRPC had starters of its own: .ci/run oldest -->
+        <profile>
+            <id>spring-grpc-starters</id>
+            <properties>
+                <starters.group>org.springframework.grpc</starters.group>
+                <starters.client>spring-grpc-client-spring-boot-starter</starters.client>
+                <starters.server>spring-grpc-server-spring-boot-starter</starters.server>
+                <starters.version>${spring-grpc.version}</starters.version>
+            </properties>
+        </profile>
+    </profiles>
 </project>

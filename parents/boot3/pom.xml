@@ -21,6 +21,8 @@
         <!-- The files below src that a module for Spring Boot 3 copies from its original. -->
         <boot3.included>**</boot3.included>
         <boot3.excluded/>
+        <gateway-webflux.starter>spring-cloud-starter-gateway-server-webflux</gateway-webflux.starter>
+        <gateway-webmvc.starter>spring-cloud-starter-gateway-server-webmvc</gateway-webmvc.starter>
 
         <!-- The profile "boot3-tests" skips the tests of all other modules. -->
         <skipTests>false</skipTests>
@@ -102,4 +104,74 @@
             </plugins>
         </pluginManagement>
     </build>
+
+    <profiles>
+        <!-- For the suite "oldest". Spring Cloud 2024.0 has other names for the starters and properties of its gateways. -->
+        <profile>
+            <id>boot34</id>
+            <properties>
+                <gateway-webflux.starter>spring-cloud-starter-gateway</gateway-webflux.starter>
+                <gateway-webmvc.starter>spring-cloud-starter-gateway-mvc</gateway-webmvc.starter>
+            </properties>
+            <build>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <groupId>org.apache.maven.plugins</groupId>
+                            <artifactId>maven-antrun-plugin</artifactId>
+                            <executions>
+                                <execution>
+                                    <id>rename-gateway-properties</id>
+                                    <phase>generate-test-sources</phase>
+                                    <goals>
+                                        <goal>run</goal>
+                                    </goals>
+                                    <configuration>
+                                        <target>
+                                            <replace dir="${project.build.directory}/copied" encoding="UTF-8" includes="test/**">
+                                                <replacefilter token="spring.cloud.gateway.server.webflux" value="spring.cloud.gateway"/>
+                                                <replacefilter token="spring.cloud.gateway.server.webmvc" value="spring.cloud.gateway.mvc"/>
+                                            </replace>
+                                        </target>
+                                    </configuration>
+                                </execution>
+                            </executions>
+                        </plugin>
+                        <plugin>
+                            <groupId>org.apache.maven.plugins</groupId>
+                            <artifactId>maven-compiler-plugin</artifactId>
+                            <configuration>
+                                <testExcludes>
+                                    <!-- The guide's timeouts use properties of Spring Boot 3.5. -->
+                                    <exclude>**/integration/GuidePropertiesTest.java</exclude>
+                                    <exclude>**/integration/TimeoutRecipesTest.java</exclude>
+                                    <!-- These need Callers, which builds its HTTP clients with classes of Spring Boot 3.5. -->
+                                    <exclude>**/integration/Caller*.java</exclude>
+                                    <exclude>**/integration/ClientSettings.java</exclude>
+                                    <exclude>**/integration/StoreProcess.java</exclude>
+                                    <exclude>**/integration/ConnectionFaultsTest.java</exclude>
+                                    <exclude>**/integration/ImpostorTest.java</exclude>
+                                    <exclude>**/integration/LostInstanceTest.java</exclude>
+                                    <exclude>**/integration/MissingServiceTest.java</exclude>
+                                    <exclude>**/integration/OutlierInstanceTest.java</exclude>
+                                    <exclude>**/integration/RetryRecipesTest.java</exclude>
+                                    <exclude>**/integration/SameRequestsTest.java</exclude>
+                                </testExcludes>
+                            </configuration>
+                        </plugin>
+                        <plugin>
+                            <groupId>org.apache.maven.plugins</groupId>
+                            <artifactId>maven-surefire-plugin</artifactId>
+                            <configuration>
+                                <environmentVariables>
+                                    <SPRING_CLOUD_GATEWAY_ENABLED>false</SPRING_CLOUD_GATEWAY_ENABLED>
+                                    <SPRING_CLOUD_GATEWAY_MVC_ENABLED>false</SPRING_CLOUD_GATEWAY_MVC_ENABLED>
+                                </environmentVariables>
+                            </configuration>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
+            </build>
+        </profile>
+    </profiles>
 </project>

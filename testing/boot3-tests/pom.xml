@@ -18,6 +18,7 @@
     <properties>
         <automatic.module.name>io.gossipdiscovery.boot3</automatic.module.name>
         <spring-cloud.version>${boot3.spring-cloud.version}</spring-cloud.version>
+        <spring-boot-admin.version>3.5.8</spring-boot-admin.version>
         <boot3.original>${project.basedir}/../integration-tests</boot3.original>
         <!-- Both gateways, each HTTP client, the bus, Devtools, and the modules that serve both versions of Spring Boot. -->
         <boot3.included>**/GatewayTest.java,**/GatewayRestartTest.java,**/ConnectionFaultsTest.java,**/RetryRecipesTest.java,**/SameRequestsTest.java,**/BusTest.java,**/DevtoolsTest.java,
@@ -101,12 +102,12 @@
         </dependency>
         <dependency>
             <groupId>org.springframework.cloud</groupId>
-            <artifactId>spring-cloud-starter-gateway-server-webflux</artifactId>
+            <artifactId>${gateway-webflux.starter}</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>org.springframework.cloud</groupId>
-            <artifactId>spring-cloud-starter-gateway-server-webmvc</artifactId>
+            <artifactId>${gateway-webmvc.starter}</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -153,7 +154,7 @@
         <dependency>
             <groupId>de.codecentric</groupId>
             <artifactId>spring-boot-admin-starter-server</artifactId>
-            <version>3.5.8</version>
+            <version>${spring-boot-admin.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -46,6 +46,18 @@ class SuitesTest {
                         .containsPattern("(?m)^(timed|background|release)_suites=.*[( ]" + scriptName(suite) + "[ )]"));
     }
 
+    @Test
+    void theReferenceNamesTheOldestVersionsThatTheScriptTests() {
+        String table = read(ROOT.resolve("docs/reference/starter.md"))
+                .split("oldest tested version")[1]
+                .split("\\R\\R")[0];
+
+        assertThat(matches(Pattern.compile("(\\d+\\.[\\d.]+)"), table))
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(
+                        matches(Pattern.compile("(?m)^oldest_\\w+=(.*)"), read(ROOT.resolve(".ci/run"))));
+    }
+
     private static String scriptName(String suite) {
         return suite.equals("kubernetes") ? "kubernetes-all" : suite;
     }

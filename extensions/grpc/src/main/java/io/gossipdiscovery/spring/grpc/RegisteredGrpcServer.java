@@ -5,6 +5,7 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.serviceregistry.RegisteredServer;
 import java.util.Optional;
 import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
@@ -13,7 +14,10 @@ import org.springframework.util.ClassUtils;
 
 /** Adds the port of the running gRPC server to the instance of this application. */
 final class RegisteredGrpcServer implements RegisteredServer, Ordered, AopInfrastructureBean {
-    private static final String ADDRESS = "spring.grpc.server.address";
+    /** In Spring gRPC's own starters, which Spring Boot 4.1 replaces, the address includes the port. */
+    private static final String ADDRESS = "spring.grpc.server."
+            + (String.valueOf(SpringBootVersion.getVersion()).matches("(3|4\\.0)\\..*") ? "host" : "address");
+
     private static final String SERVLET = "io.grpc.servlet.jakarta.GrpcServlet";
     private static final String SERVLET_REGISTRATION = "org.springframework.boot.grpc.server.GrpcServletRegistration";
 

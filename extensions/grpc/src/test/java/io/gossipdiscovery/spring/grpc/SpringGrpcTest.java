@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.applications.AspectOnEverything;
+import io.gossipdiscovery.calls.internal.NamedBalancer;
 import io.gossipdiscovery.grpc.Names;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Node;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -55,6 +57,18 @@ import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 /** Real applications with Spring Boot's gRPC starters, on loopback. */
 @Tag("slow")
 class SpringGrpcTest {
+    /** Spring gRPC's own starters, for Spring Boot 4.0, have other properties. */
+    private static final boolean HAS_OWN_STARTERS =
+            SpringBootVersion.getVersion().startsWith("4.0.");
+
+    private static final String HOST = HAS_OWN_STARTERS ? "spring.grpc.server.host" : "spring.grpc.server.address";
+    private static final String[] CHANNEL = HAS_OWN_STARTERS
+            ? new String[] {
+                "spring.grpc.client.channels.orders.address=gossip:///orders",
+                "spring.grpc.client.channels.orders.default-load-balancing-policy=gossip"
+            }
+            : new String[] {"spring.grpc.client.channel.orders.target=gossip:///orders"};
+
     private final List<AutoCloseable> started = new ArrayList<>();
     private final GossipDiscovery cluster = newCluster();
 
@@ -103,7 +117,7 @@ class SpringGrpcTest {
                         "gossip.discovery.advertise.address=192.0.2.77",
                         "gossip.discovery.security.mode=none"))
                 .rootCause()
-                .hasMessageContainingAll("spring.grpc.server.address is 127.0.0.1", "192.0.2.77");
+                .hasMessageContainingAll(HOST + " is 127.0.0.1", "192.0.2.77");
     }
 
     @Test
@@ -140,6 +154,16 @@ class SpringGrpcTest {
 
         web.getBean(GossipRegistration.class).getMetadata().put("unwanted", "true");
         awaitUnavailable(orders, "a filter of this application excludes it");
+    }
+
+    @Test
+    void aChannelUsesOurBalancer() {
+        ConfigurableApplicationContext server = server(cluster, "a");
+
+        awaitTurns(orders(server), "a");
+
+        Node node = (Node) server.getBean(GossipNode.class).discovery();
+        assertThat(node.callers().list()).hasAtLeastOneElementOfType(NamedBalancer.class);
     }
 
     @Test
@@ -215,14 +239,14 @@ class SpringGrpcTest {
                         "spring.main.web-application-type=none",
                         "server.address=127.0.0.1",
                         "server.port=0",
-                        "spring.grpc.server.address=127.0.0.1",
+                        HOST + "=127.0.0.1",
                         "spring.grpc.server.port=0",
-                        "spring.grpc.client.channel.orders.target=gossip:///orders",
                         "gossip.discovery.bind.address=127.0.0.1",
                         "gossip.discovery.bind.port=0",
                         "gossip.discovery.shutdown.drain=2s",
                         "gossip.discovery.cluster=" + seed.cluster(),
                         "gossip.discovery.seeds=" + seed.self().address())
+                .properties(CHANNEL)
                 .properties(settings)
                 .run();
         started.add(context);

@@ -8,8 +8,12 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.deser.std.StdDelegatingDeserializer;
+import com.fasterxml.jackson.databind.introspect.AnnotatedField;
+import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdDelegatingSerializer;
@@ -20,6 +24,8 @@ import java.time.Year;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 /**
  * The JSON format of events, queries and responses for Spring Boot 3. It configures Jackson 2 to
@@ -41,6 +47,16 @@ public final class EventJson {
         });
         store(forms, Locale.class, String.class, Locale::toLanguageTag, Locale::forLanguageTag);
         return JsonMapper.builder()
+                .annotationIntrospector(new JacksonAnnotationIntrospector() {
+                    /** Before 2.20, Jackson would not see that {@code getXPosition} reads {@code xPosition}. */
+                    @Override
+                    public @Nullable PropertyName findRenameByField(
+                            MapperConfig<?> config, AnnotatedField field, PropertyName name) {
+                        String ofGetter =
+                                StringUtils.uncapitalizeAsProperty(StringUtils.capitalize(name.getSimpleName()));
+                        return name.hasSimpleName(ofGetter) ? null : name.withSimpleName(ofGetter);
+                    }
+                })
                 .findAndAddModules()
                 .addModule(forms)
                 .withConfigOverride(
