@@ -44,7 +44,7 @@ class DnsAddressesIT {
                     "--dns=" + wildcard);
             ChildProcess agent = ChildProcess.startGuarded(server.inside(command), log::add);
             try (agent) {
-                awaitAnswers(server, log, "127.0.0.1", "127.0.0.53", "::1");
+                awaitAnswers(server, log, "127.0.0.1", "::1");
                 awaitAnswers(client, log, "10.1.0.2", "10.1.0.3", "fd00::2", "fd00::3");
 
                 ip(server, "address add 10.1.0.4/24 dev lan", "address add fd00::4/64 dev lan");
@@ -53,7 +53,7 @@ class DnsAddressesIT {
                 assertThat(sockets(server)).contains("10.1.0.4");
                 ip(server, "address delete 10.1.0.4/24 dev lan");
                 RealCluster.await("the socket closes", () -> !sockets(server).contains("10.1.0.4"), () -> log);
-                awaitAnswers(server, log, "127.0.0.53", "10.1.0.3");
+                awaitAnswers(server, log, "127.0.0.1", "10.1.0.3");
             }
         }
     }

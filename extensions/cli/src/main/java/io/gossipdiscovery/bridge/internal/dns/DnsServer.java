@@ -139,15 +139,10 @@ public final class DnsServer {
     }
 
     /**
-     * Opens a UDP socket for each address of the machine. Clients ignore a reply from another address
+     * Opens a UDP socket for each address of the machine's interfaces. Clients ignore a reply from another address
      * than they have asked, and Java does not tell a wildcard socket which address that was.
      */
     private void bindEachAddress(int port) {
-        // Linux accepts these addresses, although no interface lists them.
-        for (int i = 1; i < 255; i++) {
-            sockets.computeIfAbsent(
-                    "127.0.0." + i, it -> bindUdp(NetUtil.createInetAddressFromIpAddressString(it), port));
-        }
         followAddresses(port);
         sockets.values().forEach(ChannelFuture::awaitUninterruptibly);
         context.loop().scheduleWithFixedDelay(() -> followAddresses(port), 1, 1, TimeUnit.SECONDS);
@@ -164,7 +159,7 @@ public final class DnsServer {
                 // A new IPv6 address cannot be bound until the kernel has checked it for duplicates.
                 sockets.compute(host, (any, old) -> old == null || old.cause() != null ? bindUdp(address, port) : old);
             }
-            gone.removeIf(host -> host.startsWith("127.0.0."));
+
             gone.forEach(host ->
                     Objects.requireNonNull(sockets.remove(host)).channel().close());
         } catch (SocketException e) {
