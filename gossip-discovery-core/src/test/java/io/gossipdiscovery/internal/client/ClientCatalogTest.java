@@ -318,6 +318,26 @@ class ClientCatalogTest {
     }
 
     @Test
+    void theInstanceOfASeedThatHasDrainedGoesAlthoughTheOtherSeedIsNowAlone() {
+        changes.put(
+                1,
+                it -> new CatalogEntry(
+                        it.node(),
+                        it.instance().withStatus(InstanceStatus.DRAINING),
+                        InstanceState.DRAINING,
+                        true,
+                        false,
+                        false));
+        answer(OLD, 1, 2);
+
+        client.noSeedAnswered();
+        answer(new Seed(node(2, 1), false, false), 2);
+
+        assertThat(listed()).containsExactly(2);
+        assertThat(client.problem()).isEmpty();
+    }
+
+    @Test
     void theUsualSeedIsStillBelievedWhenItsLastPeerHasLeft() {
         answer(OLD, 1, 2);
 
