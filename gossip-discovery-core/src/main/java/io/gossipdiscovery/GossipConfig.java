@@ -193,8 +193,8 @@ public final class GossipConfig {
         }
 
         /**
-         * Sets the maximum size of a UDP packet with its encryption, from 512 to 1,400 bytes. The default of 1,252 fits
-         * an MTU of 1,280 with IPv4, and of 1,300 with IPv6.
+         * Sets the maximum size of a UDP packet with its encryption, from 512 to 1,400 bytes. The default of 1,292 fits
+         * an MTU of 1,340, also with IPv6.
          */
         public Builder packetBytes(int bytes) {
             settings = settings.with(PACKET_BYTES, bytes);

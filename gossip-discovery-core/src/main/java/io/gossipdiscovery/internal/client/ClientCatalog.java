@@ -210,12 +210,10 @@ public final class ClientCatalog {
             it.isLost |= lost.contains(id.node);
             it.isMissing = true;
             boolean isKnown = isTrusted() || it.source.equals(update.seed());
+            boolean hasEnded =
+                    !it.isLost || !it.entry.isUp() || !it.entry.instance().canBeProbed();
             // A seed that drains is often the last source of news about its own instances.
-            if (it.entry.isDraining()
-                    || (isKnown
-                            && (!it.isLost
-                                    || !it.entry.isUp()
-                                    || !it.entry.instance().canBeProbed()))) {
+            if (it.entry.isDraining() || (isKnown && hasEnded)) {
                 instances.remove(id);
             } else {
                 kept.add(it.entry);

@@ -111,9 +111,9 @@ public final class Setting<T> {
 
     /**
      * The maximum size of a UDP packet, including its encryption. The default fits VXLAN and WireGuard, and still has
-     * room for the hashes of all buckets of a sync.
+     * room for the hashes of all buckets of a sync, or an event of 1,000 bytes.
      */
-    public static final Setting<Integer> PACKET_BYTES = between("dissemination.packet-bytes", 1252, 512, 1400);
+    public static final Setting<Integer> PACKET_BYTES = between("dissemination.packet-bytes", 1292, 512, 1400);
 
     /** Whether nodes push rumors, pull them, or both. */
     public static final Setting<DisseminationMode> DISSEMINATION_MODE =

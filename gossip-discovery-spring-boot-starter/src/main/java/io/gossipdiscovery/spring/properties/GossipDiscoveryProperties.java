@@ -330,7 +330,7 @@ public record GossipDiscoveryProperties(
      *
      * @param fanOut Number of random members that a node contacts per gossip round. Default is 3.
      * @param interval Time between gossip rounds, in which a node sends updates. Default is 100 ms.
-     * @param packetBytes Maximum size of a UDP packet in bytes, with its encryption. Default is 1,252. This property may
+     * @param packetBytes Maximum size of a UDP packet in bytes, with its encryption. Default is 1,292. This property may
      *     change in any release.
      * @param mode Whether nodes send updates ('push'), ask for them ('pull') or both ('push-pull').
      *     Default is push-pull.

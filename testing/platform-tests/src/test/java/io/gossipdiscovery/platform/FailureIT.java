@@ -72,7 +72,7 @@ class FailureIT {
         Stream.of("shop-gossip", "shop-gossip-ready")
                 .forEach(name -> namespace.get(storefront, "/resolve?name=" + name));
 
-        namespace.kubectl("delete", "pods", "--all");
+        namespace.kubectl("delete", "pods", "--all", "--grace-period=1");
         List<String> orders = shop.awaitOrders();
         Traffic traffic = shop.call("orders");
         traffic.awaitServedBy(orders);

@@ -29,6 +29,7 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -60,6 +61,9 @@ public final class DnsServer {
     private static final int UDP_BUFFER_BYTES = 4 << 20;
 
     private static final int UDP_READS_AT_ONCE = 256;
+
+    /** The number of the machine's addresses that get a UDP socket. Further ones answer only by TCP. */
+    private static final int MAX_ADDRESSES = 256;
 
     /**
      * How many random ports are tried if the configured port is 0. DNS needs the same port for UDP
@@ -144,7 +148,14 @@ public final class DnsServer {
      */
     private void bindEachAddress(int port) {
         followAddresses(port);
-        sockets.values().forEach(ChannelFuture::awaitUninterruptibly);
+        sockets.forEach((host, socket) -> {
+            if (!socket.awaitUninterruptibly().isSuccess()) {
+                log.warn(
+                        "DNS does not answer by UDP at {} yet, and keeps trying: {}",
+                        host,
+                        socket.cause().toString());
+            }
+        });
         context.loop().scheduleWithFixedDelay(() -> followAddresses(port), 1, 1, TimeUnit.SECONDS);
     }
 
@@ -153,13 +164,14 @@ public final class DnsServer {
         try {
             for (InetAddress address : NetworkInterface.networkInterfaces()
                     .flatMap(NetworkInterface::inetAddresses)
+                    .sorted(Comparator.comparing(it -> !it.isLoopbackAddress()))
+                    .limit(MAX_ADDRESSES)
                     .toList()) {
                 String host = address.getHostAddress();
                 gone.remove(host);
                 // A new IPv6 address cannot be bound until the kernel has checked it for duplicates.
                 sockets.compute(host, (any, old) -> old == null || old.cause() != null ? bindUdp(address, port) : old);
             }
-
             gone.forEach(host ->
                     Objects.requireNonNull(sockets.remove(host)).channel().close());
         } catch (SocketException e) {
