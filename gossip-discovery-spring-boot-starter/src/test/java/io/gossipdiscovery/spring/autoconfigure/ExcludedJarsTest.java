@@ -27,6 +27,7 @@ import org.springframework.util.ClassUtils;
  * some seconds.
  */
 @Tag("slow")
+@Tag("release")
 class ExcludedJarsTest {
     private static final String EUREKA = "eureka|netflix";
 

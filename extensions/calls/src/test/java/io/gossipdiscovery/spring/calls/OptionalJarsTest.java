@@ -25,6 +25,7 @@ import org.springframework.util.ClassUtils;
  * some seconds.
  */
 @Tag("slow")
+@Tag("release")
 class OptionalJarsTest {
 
     @ParameterizedTest
