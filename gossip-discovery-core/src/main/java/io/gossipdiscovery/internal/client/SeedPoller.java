@@ -27,8 +27,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -215,6 +217,7 @@ public final class SeedPoller {
     private final class Round {
 
         private final Set<String> silentHosts = new HashSet<>();
+        private final Map<Address, SeedAnswer> accepted = new HashMap<>();
         private Duration pause = RETRY_PAUSE;
         private String keyProblem = "";
         private @Nullable Address followed;
@@ -244,10 +247,16 @@ public final class SeedPoller {
             } else if (!hasAnswer) {
                 noSeedAnswered();
             }
+            accepted.forEach(join::answered);
         }
 
         private boolean isEnough(Address seed, SeedAnswer answer) {
-            join.answered(seed, answer);
+            // The end of a rejection lets a waiting application become ready, so it must not precede the list.
+            if (answer.kind() == Kind.NODE) {
+                accepted.put(seed, answer);
+            } else {
+                join.answered(seed, answer);
+            }
             isRejected |= answer.kind() == Kind.REJECTED;
             if (answer.kind() == Kind.NO_CONNECTION || answer.kind() == Kind.NO_REPLY) {
                 silentHosts.add(seed.host());

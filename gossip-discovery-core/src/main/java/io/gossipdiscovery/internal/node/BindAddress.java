@@ -17,6 +17,7 @@ import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.internal.transport.seeds.Seeds;
 import io.gossipdiscovery.model.Address;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.channels.DatagramChannel;
@@ -167,14 +168,16 @@ final class BindAddress {
     }
 
     /**
-     * Reopens the port that this node had before an internal restart. If that fails, opens the
+     * Reopens the port that this node had before an internal restart. If another program has taken it, opens the
      * first free port of the configured range.
      */
     Transport bindAgain(Network network, EventLoopThread eventLoop, int port) {
         try {
             return network.bind(eventLoop, address.inet(), port);
-        } catch (IOException e) {
+        } catch (BindException e) {
             return bind(network, eventLoop);
+        } catch (IOException e) {
+            throw notBound(e);
         }
     }
 

@@ -13,6 +13,7 @@ import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.model.Address;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -93,7 +94,7 @@ public final class MemoryNetwork {
         }
         while (bound.containsKey(wanted)) {
             if (port != 0 || wanted.port() == LAST_PORT) {
-                throw new IOException(wanted + " is already in use in this in-memory network");
+                throw new BindException(wanted + " is already in use in this in-memory network");
             }
             wanted = wanted.withPort(wanted.port() + 1);
         }
