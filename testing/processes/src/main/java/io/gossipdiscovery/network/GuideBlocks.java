@@ -23,7 +23,7 @@ public final class GuideBlocks {
 
     /** What differs between runs: times, durations, generated ids and those of keys. */
     private static final Pattern VARIABLE =
-            Pattern.compile("[\\d-]{10}T[\\d:.]+Z|[\\d.]+ ms|-[0-9a-f]{8}\\b|\"[0-9a-f]{2}\"");
+            Pattern.compile("[\\d-]{10}T[\\d:.]+Z|[\\d.]+ ms|(?<=-)[0-9a-f]{8}\\b|\"[0-9a-f]{2}\"");
 
     private final List<Block> blocks;
     private final Set<Block> used = ConcurrentHashMap.newKeySet();
