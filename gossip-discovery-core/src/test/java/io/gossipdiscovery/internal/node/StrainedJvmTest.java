@@ -174,6 +174,7 @@ class StrainedJvmTest {
                 "-Duser.home=" + System.getProperty("user.home"),
                 option,
                 "-XX:+UseSerialGC",
+                "-XX:MarkSweepDeadRatio=0", // otherwise, up to 5 % of the heap stays garbage that counts as used
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 classPath,

@@ -136,6 +136,23 @@ class LifelinesTest {
     }
 
     @Test
+    void lifelinesThatKeepFailingAreOpenedOnlyEveryTenSeconds() {
+        TestNode node = withLifelines(A, B, C);
+        int opened = 0;
+
+        for (int millis = 0; millis < 300_000; millis += 10) {
+            // One fails after the other, as with different round-trip times.
+            if (!node.lifelines.isEmpty()) {
+                node.swim.tcpChanged(node.now, node.lifelines.remove(0).to(), TcpOutcome.LIFELINE_BROKEN);
+                opened++;
+            }
+            node.runWithReplies(10);
+        }
+
+        assertThat(opened).isEqualTo(3 * 30);
+    }
+
+    @Test
     void aRestartedMemberGetsANewLifeline() {
         TestNode node = withLifelines(A, B, C);
         NodeId restarted = nodeId(2, 101);

@@ -64,6 +64,9 @@ final class Lifelines {
 
     private final Timer update = new Timer();
 
+    /** Shared by all lifelines. Each update reopens all of them, so timers of their own would multiply. */
+    private final Timer reopen = new Timer();
+
     /** Time of the first join or departure that {@link #update()} has not handled yet. */
     private long firstChangeNanos;
 
@@ -145,7 +148,7 @@ final class Lifelines {
     void broken(Address to) {
         NodeId target = open.remove(to);
         if (target != null) {
-            context.timers().schedule(REOPEN_DELAY_NANOS, this::update);
+            context.timers().setWithin(reopen, REOPEN_DELAY_NANOS, this::update);
             TrackedMember member = members.getLive(target);
             if (member != null) {
                 prober.probeWithTcp(member);
