@@ -64,7 +64,9 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
         ByteBuffer packet = frame.skipBytes(Frame.HEADER_BYTES).nioBuffer().slice();
         if (kind == Frame.READ_ONLY) {
             channel.pipeline().remove(ReadTimeoutHandler.class);
-            server.unauthenticated.setBytes(this, packet.remaining());
+            server.unauthenticated.remove(this);
+            server.waiting.add(this);
+            server.waiting.setBytes(this, packet.remaining());
             answerInTurn(ByteBuffer.allocate(packet.remaining()).put(packet).flip());
         } else if (server.listener.packetReceived(TransportKind.TCP, from, packet) && kind == Frame.LIFELINE) {
             channel.pipeline().remove(ReadTimeoutHandler.class);
@@ -94,7 +96,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     private void answer(ByteBuffer request) {
-        server.unauthenticated.remove(this);
+        server.waiting.remove(this);
         for (ByteBuffer part : server.listener.readOnlyRequestReceived(from, request)) {
             answer.add(Frame.PACKET.wrap(part));
         }
@@ -179,6 +181,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<ByteBuf> {
         isReading = false;
         answer.clear();
         server.unauthenticated.remove(this);
+        server.waiting.remove(this);
         server.answers.remove(this);
         server.lifelines.remove(this);
         if (channel.pipeline().context(decoder) != null) {

@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param frameTimeout maximum time to send or receive a packet. Default 5 s
  * @param connectTimeout maximum time to connect. Default 2 s
  * @param inbound maximum number of inbound connections that are still receiving a packet. The same
- *     limit applies separately to connections on which the peer has yet to read this node's answer.
+ *     limit applies separately to connections that wait for this node's answer, and to those on which the peer has yet to read it.
  *     Default 256
  * @param inboundPerHost maximum number of connections from one IP address. Default 64
  * @param outbound maximum number of connections to other nodes. Default 256

@@ -19,6 +19,9 @@ final class TcpServer extends ChannelInboundHandlerAdapter {
      */
     private static final int MAX_UNAUTHENTICATED_BYTES = 3 * WireFormat.MAX_TCP_BYTES;
 
+    /** Maximum heap for the requests of read-only clients that wait for their turn. */
+    private static final int MAX_WAITING_BYTES = 1 << 20;
+
     /**
      * The maximum total size of the responses that are buffered because clients have not read them
      * yet. Above this limit, the oldest connections are closed. A single response may exceed the
@@ -41,6 +44,7 @@ final class TcpServer extends ChannelInboundHandlerAdapter {
 
     // Each kind of connection has its own limit, so that one kind cannot crowd out another.
     final ConnectionLimit unauthenticated;
+    final ConnectionLimit waiting;
     final ConnectionLimit answers;
     final ConnectionLimit lifelines;
 
@@ -53,6 +57,8 @@ final class TcpServer extends ChannelInboundHandlerAdapter {
         this.listener = listener;
         int perHost = limits.inboundPerHost();
         unauthenticated = new ConnectionLimit(limits.inbound(), perHost, MAX_UNAUTHENTICATED_BYTES);
+        // All clients behind a load balancer have its address.
+        waiting = new ConnectionLimit(limits.inbound(), limits.inbound(), MAX_WAITING_BYTES);
         answers = new ConnectionLimit(limits.inbound(), perHost, MAX_UNREAD_ANSWER_BYTES);
         lifelines = new ConnectionLimit(limits.lifelines(), limits.lifelines(), 0);
     }

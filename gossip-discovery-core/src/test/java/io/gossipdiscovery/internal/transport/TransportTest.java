@@ -220,6 +220,28 @@ class TransportTest {
         assertThat(arrivalsAtAnswer).last().isEqualTo(1);
     }
 
+    /** The clients behind a load balancer all come from its address. */
+    @Test
+    void clientsThatWaitForTheirTurnDoNotDisplaceEachOther() throws IOException {
+        RecordingEnd one = end(new Limit().frameTimeout(Duration.ofMinutes(1)));
+        one.onRequest = () -> new Random(1).nextBytes(new byte[2 << 20]); // much slower than accepting a client
+        byte[] request = Frame.READ_ONLY.wrap(ByteBuffer.allocate(100)).array();
+
+        CompletableFuture<Void> written = new CompletableFuture<>();
+        one.eventLoop.execute(written::join);
+        try {
+            for (int i = 0; i < 100; i++) {
+                guest(one).getOutputStream().write(request);
+            }
+        } finally {
+            written.complete(null);
+        }
+
+        for (Socket guest : guests) {
+            assertThat(guest.getInputStream().readNBytes(request.length)).hasSameSizeAs(request);
+        }
+    }
+
     @Test
     void anErrorLosesOnlyOnePacket() throws IOException {
         RecordingEnd one = end();
