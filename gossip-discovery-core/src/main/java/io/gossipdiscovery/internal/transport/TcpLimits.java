@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param inbound maximum number of inbound connections that are still receiving a packet. The same
  *     limit applies separately to connections that wait for this node's answer, and to those on which the peer has yet to read it.
  *     Default 256
- * @param inboundPerHost maximum number of connections from one IP address. Default 64
+ * @param inboundPerHost maximum number of connections from one IP address, except for those that wait. Default 64
  * @param outbound maximum number of connections to other nodes. Default 256
  * @param lifelines maximum number of idle connections that peers keep open to detect a crash of
  *     this node. Default 64

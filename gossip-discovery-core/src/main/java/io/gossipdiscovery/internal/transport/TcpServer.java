@@ -20,7 +20,7 @@ final class TcpServer extends ChannelInboundHandlerAdapter {
     private static final int MAX_UNAUTHENTICATED_BYTES = 3 * WireFormat.MAX_TCP_BYTES;
 
     /** Maximum heap for the requests of read-only clients that wait for their turn. */
-    private static final int MAX_WAITING_BYTES = 1 << 20;
+    private static final int MAX_WAITING_BYTES = 2 * WireFormat.MAX_TCP_BYTES;
 
     /**
      * The maximum total size of the responses that are buffered because clients have not read them

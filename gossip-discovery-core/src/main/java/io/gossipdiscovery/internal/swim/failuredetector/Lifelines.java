@@ -42,7 +42,7 @@ final class Lifelines {
     private static final long MAX_JOIN_BURST_WAIT_NANOS = 30_000_000_000L;
 
     /**
-     * Delay before reopening a broken TCP connection that was kept open to detect crashes. A change
+     * Maximum delay before reopening a broken TCP connection that was kept open to detect crashes. A change
      * in the member list may cause it to be reopened sooner.
      */
     static final long REOPEN_DELAY_NANOS = 10_000_000_000L;
