@@ -14,6 +14,8 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ServerSocketFactory;
@@ -24,6 +26,8 @@ final class Backend implements AutoCloseable {
 
     /** Headers that depend on the ports, or on how the body is divided. */
     private static final String VARYING = "(host|content-length|transfer-encoding):.*";
+
+    private static final Set<Integer> USED_PORTS = ConcurrentHashMap.newKeySet();
 
     final List<Arrival> arrivals = new CopyOnWriteArrayList<>();
 
@@ -50,11 +54,22 @@ final class Backend implements AutoCloseable {
     }
 
     static Backend plain() throws IOException {
-        return new Backend(ServerSocketFactory.getDefault());
+        return withUnusedPorts(ServerSocketFactory.getDefault());
     }
 
     static Backend with(Certificate certificate) throws IOException {
-        return new Backend(certificate.server().getServerSocketFactory());
+        return withUnusedPorts(certificate.server().getServerSocketFactory());
+    }
+
+    /** Tests share their callers, which remember a failing port for minutes, and the system may hand it out again. */
+    private static Backend withUnusedPorts(ServerSocketFactory sockets) throws IOException {
+        while (true) {
+            Backend backend = new Backend(sockets);
+            if (USED_PORTS.add(backend.port()) && USED_PORTS.add(backend.refusingPort())) {
+                return backend;
+            }
+            backend.close();
+        }
     }
 
     int port() {
