@@ -66,12 +66,13 @@ class Pictures {
             cluster.awaitCallable(16);
             browser.open(cluster.url("/actuator/gossip"));
 
+            cluster.awaitLifelines();
             cluster.leave("payments-1");
             cluster.kill("stock-1");
             cluster.kill("stock-2");
             browser.await(".counts", "2 dead");
             List.of("order", "payments", "stock").forEach(cluster::failToCall);
-            browser.await("h1", "2 services have problems: stock and payments.");
+            browser.await("h1", "2 services have problems: payments and stock.");
             browser.await("#problems + ul", "Did you mean orders?");
             cluster.awaitAgreement();
             browser.await(".counts", "agree");
