@@ -91,6 +91,19 @@ groups:
             {{ $labels.gossip_service }} at {{ $labels.address }}
           description: "The caller passes over that instance if others can take its calls. Look up instance_unreachable in docs/reference/monitoring.md."
 
+      # A short fault needs nobody's attention. So this needs 8 of 10 minutes.
+      - alert: GossipInstanceOutlier
+        expr: |
+          count by (gossip_cluster, namespace, gossip_service) (
+            sum without (reason) (avg_over_time(gossip_outlier_instances[10m]) and last_over_time(gossip_outlier_instances[75s])) > 0.8
+          )
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "An instance of {{ $labels.gossip_service }} fails or is slow"
+          description: "Callers send it fewer calls. Their log and their cluster page name it. Fix or restart it."
+
       # Only the nodes that have run for two minutes and still report count, each of them once, by its start time.
       - alert: GossipMembersMissing
         expr: |
@@ -213,19 +226,6 @@ groups:
         annotations:
           summary: "Some calls from {{ $labels.gossip_application }} to {{ $labels.gossip_service }} keep failing"
           description: "{{ $value | humanizePercentage }} have failed in the last 5 minutes. Look at the log of that service, and at its latest rollout."
-
-      # A short fault needs nobody's attention. So this needs 8 of 10 minutes.
-      - alert: GossipInstanceOutlier
-        expr: |
-          count by (gossip_cluster, namespace, gossip_service) (
-            sum without (reason) (avg_over_time(gossip_outlier_instances[10m]) and last_over_time(gossip_outlier_instances[75s])) > 0.8
-          )
-        for: 5m
-        labels:
-          severity: warning
-        annotations:
-          summary: "An instance of {{ $labels.gossip_service }} fails or is slow"
-          description: "Callers send it fewer calls. Their log and their cluster page name it. Fix or restart it."
 
       - alert: GossipInstanceUnreachable
         expr: gossip_unreachable_instances > 0 and last_over_time(gossip_unreachable_instances[75s])

@@ -41,6 +41,7 @@ class ArchitectureTest {
             "internal.callbacks",
             "internal.report",
             "internal.catalog",
+"internal.balancer",
             "internal.transport",
             "internal.swim",
             "internal.config",
@@ -192,10 +193,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void theCatalogHasNoClockNoThreadAndNoIo() {
+    void theCatalogAndTheBalancerHaveNoClockNoThreadAndNoIo() {
         noClasses()
                 .that()
-                .resideInAnyPackage("..internal.catalog")
+                .resideInAnyPackage("..internal.catalog", "..internal.balancer")
                 .should()
                 .callMethodWhere(target(nameMatching("nanoTime|currentTimeMillis|now|random")))
                 .orShould()

@@ -64,7 +64,8 @@ class ArchitectureTest {
             "ClientNode ClientHealthIndicator", // replace it in client mode
             "InitialViewWaiter StartupJoin ConfigServerLookup GossipReactiveDiscoveryClient", // wait for its cluster
             "GossipDiscoveryClient ApplicationRouting ChangePublisher HeartbeatThrottle", // read its catalog
-            "CalledService Balancers AnswerReporter ClientExceptions CallingNode", // connect it to load balancers
+            "CalledService Balancers BalancerLog CallingNode", // connect it to load balancers
+            "CallReporter ClientExceptions ExceptionOutcome ResponseOutcome", // report calls to it
             "GossipHealthIndicator GossipMeters AlarmMeters ClientOutages NodeMonitoredInstances", // monitor it
             "ClusterReporter ClusterDescriber ServiceDescriber RoutingDecisions", // answer the endpoint
             "ClusterDescriptor SelfDescriptor ServiceDescriptor ExplanationDescriptor"); // shape its JSON

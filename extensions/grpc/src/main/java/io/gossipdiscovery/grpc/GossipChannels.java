@@ -36,7 +36,7 @@ public final class GossipChannels {
 
     /**
      * Returns a builder for a channel that balances its calls across the instances of a service,
-     * using a {@link io.gossipdiscovery.calls.internal.balancer.Balancer}. To choose another policy, call
+     * using a {@link io.gossipdiscovery.calls.internal.balancer.PriorityBalancer}. To choose another policy, call
      * {@link ManagedChannelBuilder#defaultLoadBalancingPolicy} on the builder.
      *
      * @param node the node that discovers the instances. After it is closed, the channel keeps the

@@ -11,12 +11,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.diagnostics.Problem;
 import io.gossipdiscovery.grpc.internal.SteadyPolicyProvider;
-import io.gossipdiscovery.internal.catalog.ServiceAnswers;
-import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.common.MetadataKeys;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.Setting;
-import io.gossipdiscovery.internal.node.Callers;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.calls.CallGraph;
 import io.gossipdiscovery.model.Instance;
@@ -50,7 +47,6 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,8 +63,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real channels, servers and nodes on loopback. */
 class GossipChannelsTest {
@@ -441,25 +435,34 @@ class GossipChannelsTest {
         });
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aServerThatTheNodeFindsUnresponsiveIsPassedOverUnlessThatIsSwitchedOff(boolean avoids) throws IOException {
-        Callers callers = ((Node) node).callers();
-        callers.setAvoidsUnresponsive(avoids);
+    @Test
+    void aServerThatAnswersNoCallLosesItsTurnsBeforeAnyDeadline() throws IOException {
+        AtomicBoolean hangs = new AtomicBoolean();
         register("a");
-        Target other = Target.of(register("b"));
+        register("b", new ServerInterceptor() {
+            @Override
+            public <Q, A> ServerCall.Listener<Q> interceptCall(
+                    ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+                return hangs.get() ? new ServerCall.Listener<>() {} : next.startCall(call, headers);
+            }
+        });
         ManagedChannel channel = build(orders());
         awaitTurns(channel, "a", "b");
-        ServiceAnswers answers = callers.answers().of("orders");
+        hangs.set(true);
+        List<CompletableFuture<String>> calls = new ArrayList<>();
 
-        Set<String> called = new HashSet<>();
-        for (int i = 0; i < 40; i++) {
-            answers.started(other, System.nanoTime());
-            answers.failed(other, ServiceAnswers.Failure.HANDSHAKE, System.nanoTime());
-            called.add(Names.call(channel, Duration.ofMinutes(1)));
-        }
-
-        assertThat(called).isEqualTo(avoids ? Set.of("a") : Set.of("a", "b"));
+        await().until(() -> {
+            calls.add(
+                    0,
+                    CompletableFuture.supplyAsync(
+                            () -> Names.call(channel, Duration.ofHours(1)), it -> new Thread(it).start()));
+            return calls.stream()
+                            .skip(1)
+                            .limit(5)
+                            .filter(CompletableFuture::isDone)
+                            .count()
+                    == 5;
+        });
     }
 
     private GossipDiscovery node(NodeConfig config) {

@@ -5,8 +5,8 @@
  *
  * <p>{@code MemberDecoder} turns changed records into instances, from which {@code CatalogKeeper} builds the next
  * immutable snapshot. {@code Router} combines the status that an instance announces with the liveness of its member
- * and the port checks into an {@code InstanceState}, and the states of a service into a {@code Selection}. A load
- * balancer is known only as a {@code Caller}, and {@code PortCheckScheduler} checks ports frequently only while one
+ * and the port checks into an {@code InstanceState}, and the states of a service into a {@code Selection}. Whether an instance
+ * answers is for the balancers to say, which it knows as {@code Caller}s. {@code PortCheckScheduler} checks ports frequently only while one
  * is active.
  */
 @NullMarked

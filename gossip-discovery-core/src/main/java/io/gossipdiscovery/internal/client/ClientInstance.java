@@ -2,8 +2,8 @@ package io.gossipdiscovery.internal.client;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.internal.catalog.AnswerTracker;
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.balancer.AnswerTracker;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.UnconfirmedInstances;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.NodeId;
@@ -64,9 +64,7 @@ final class ClientInstance {
     }
 
     private boolean failsCalls(AnswerTracker calls, long nowNanos) {
-        return calls.find(entry.instance().service())
-                .filter(it -> it.isFailing(Target.of(entry.instance()), nowNanos))
-                .isPresent();
+        return calls.of(entry.instance().service()).anyMatch(it -> it.isFailing(Target.of(entry.instance()), nowNanos));
     }
 
     /** Returns the time since the last check, which is the longest possible if there was none. */
@@ -95,9 +93,8 @@ final class ClientInstance {
         if (port == Result.REFUSED) {
             return isMissing ? Optional.empty() : Optional.of(as(InstanceState.REFUSING_CONNECTIONS));
         }
-        boolean isServing = calls.find(entry.instance().service())
-                .filter(it -> it.isServing(Target.of(entry.instance()), nowNanos))
-                .isPresent();
+        boolean isServing = calls.of(entry.instance().service())
+                .anyMatch(it -> it.isServing(Target.of(entry.instance()), nowNanos));
         boolean isFailing = port == Result.NO_REPLY || failsCalls(calls, nowNanos);
         // A port that comes back without its node may be another program.
         boolean mayBeOther = isTrusted && isMissing && wasSilent;

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.internal.catalog.AnswerTracker;
-import io.gossipdiscovery.internal.catalog.Caller;
+import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
@@ -35,7 +34,7 @@ public final class CatalogDriver implements MemberListener {
         /** Returns all members that the protocol knows, this node first. */
         List<Member> protocolMembers();
 
-        /** Starts a check, and later passes its result to one of the {@code checked} methods. */
+        /** Starts a check, and later passes its result to {@link #checked}. */
         void start(PortCheckScheduler.Check check);
 
         /**
@@ -98,11 +97,6 @@ public final class CatalogDriver implements MemberListener {
     /** Returns the callers on this node. Any thread may change the list. */
     public List<Caller> callers() {
         return keeper.callers();
-    }
-
-    /** Makes the catalog take the answers to the application's calls into account. */
-    public void follow(AnswerTracker answers) {
-        keeper.follow(answers);
     }
 
     /** Makes the next {@link #run} look for checks that are due, even if nothing has changed. */
@@ -181,15 +175,10 @@ public final class CatalogDriver implements MemberListener {
                 : own.withMetadata(own.metadata().orElseThrow().next(registered));
     }
 
-    public void checked(PortCheckScheduler.InstanceCheck check, TcpProbe.Result result, long nowNanos) {
+    public void checked(PortCheckScheduler.Check check, TcpProbe.Result result, long nowNanos) {
         if (keeper.checked(check, result, nowNanos)) {
             isRunRequested = true;
         }
-    }
-
-    public void checked(PortCheckScheduler.BalancerCheck check, boolean hasPassed) {
-        keeper.checks().end(check, hasPassed);
-        isRunRequested = true;
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.PortProbe;
 import io.gossipdiscovery.internal.transport.SocketTransport;
 import io.gossipdiscovery.internal.transport.TcpLimits;
-import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.model.Address;
 import java.io.IOException;
@@ -31,12 +30,8 @@ public interface Network {
 
     /** Starts a check by opening a TCP connection to the port of an instance. Event loop only. */
     default void probe(PortCheckScheduler.Check check, PortProbe.Threads threads, PortProbe.Listener listener) {
-        PortProbe probe = new PortProbe(check.target().host(), check.target().port(), threads, listener);
-        if (check instanceof PortCheckScheduler.InstanceCheck it) {
-            probe.checkProgram(it.instance().secure(), PortCheckScheduler.TIMEOUT);
-        } else {
-            probe.checkPort(TcpProbe.USUAL_TIMEOUT);
-        }
+        new PortProbe(check.target().host(), check.target().port(), threads, listener)
+                .checkProgram(check.instance().secure(), PortCheckScheduler.TIMEOUT);
     }
 
     /** Finds out what runs at the address of a seed, for a node that advertises {@code self}. Blocks. */

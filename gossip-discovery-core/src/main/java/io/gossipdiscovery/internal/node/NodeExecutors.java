@@ -33,7 +33,7 @@ final class NodeExecutors {
     private final ThreadPoolExecutor futures;
     private final ExecutorService seeds;
     private final ScheduledThreadPoolExecutor blockingChecks;
-    private final ExecutorService checkResults;
+
     private final ScheduledThreadPoolExecutor background;
     private final ScheduledThreadPoolExecutor keyFile;
 
@@ -46,7 +46,7 @@ final class NodeExecutors {
         seeds = growingPool("seeds");
         blockingChecks = executor("gossip-checks-" + port);
         blockingChecks.setCorePoolSize(BLOCKING_CHECK_THREADS);
-        checkResults = newCallbackThread("check-results");
+
         background = executor("gossip-background-" + port);
         keyFile = executor("gossip-keys-" + port);
     }
@@ -94,17 +94,12 @@ final class NodeExecutors {
     }
 
     /**
-     * Returns the pool for the steps of a port check that may block: name lookups, the
-     * application's proxy selector and TLS handshakes. {@link PortCheckScheduler} limits the length
+     * Returns the pool for the steps of a port check that may block: name lookups and the
+     * application's proxy selector. {@link PortCheckScheduler} limits the length
      * of its queue.
      */
     Executor blockingChecks() {
         return blockingChecks;
-    }
-
-    /** Returns the thread that passes the results of port checks to the load balancers. */
-    Executor checkResults() {
-        return checkResults;
     }
 
     /** Runs a shutdown task on its own thread, so that {@link #close} does not interrupt it. */
@@ -125,7 +120,7 @@ final class NodeExecutors {
         seeds.shutdownNow();
         keyFile.shutdown();
         blockingChecks.shutdownNow();
-        checkResults.shutdownNow();
+
         // Do not interrupt these threads, because application code may be running on them.
         futures.shutdown();
         DaemonThreads.startWaiting(); // retry thread starts, so that pending futures complete

@@ -9,7 +9,6 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.util.NetUtil;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,13 +41,7 @@ public final class PortProbe extends SimpleChannelInboundHandler<Object> {
     @FunctionalInterface
     public interface Listener {
 
-        /**
-         * Called when the probe has ended.
-         *
-         * @param failure why the connection has failed. It is null after a success, and if no
-         *     connection could be attempted
-         */
-        void ended(Result result, @Nullable Throwable failure);
+        void ended(Result result);
     }
 
     private final String host;
@@ -58,7 +50,7 @@ public final class PortProbe extends SimpleChannelInboundHandler<Object> {
     private final Listener listener;
     private @Nullable Channel channel;
     private Future<?> stall = CompletableFuture.completedFuture(null);
-    private boolean awaitsProgram;
+
     private boolean hasEnded;
 
     public PortProbe(String host, int port, Threads threads, Listener listener) {
@@ -68,35 +60,22 @@ public final class PortProbe extends SimpleChannelInboundHandler<Object> {
         this.listener = listener;
     }
 
-    /** Checks that the port accepts a connection. */
-    public void checkPort(Duration timeout) {
-        start(() -> isBehindProxy(false) || isBehindProxy(true), timeout);
-    }
-
     /**
      * Connects, closes this side of the connection, and waits for the program to react, which shows
      * that it is not frozen. That also keeps repeated probes from filling the accept queue of a
      * busy server. The timeout applies separately to connecting and to waiting.
      */
     public void checkProgram(boolean isSecure, Duration timeout) {
-        awaitsProgram = true;
-        start(() -> isBehindProxy(isSecure), timeout);
-    }
 
-    private boolean isBehindProxy(boolean isSecure) {
-        return TcpProbe.isBehindProxy(host, port, isSecure);
-    }
-
-    private void start(BooleanSupplier isBehindProxy, Duration timeout) {
         boolean isLiteral = NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
         Executor executor = isLiteral && !mayProxySelectorBlock() ? Runnable::run : threads.blocking;
-        executor.execute(() -> lookUp(isBehindProxy, timeout));
+        executor.execute(() -> lookUp(isSecure, timeout));
     }
 
-    private void lookUp(BooleanSupplier isBehindProxy, Duration timeout) {
+    private void lookUp(boolean isSecure, Duration timeout) {
         try {
-            if (isBehindProxy.getAsBoolean()) {
-                end(Result.LOCAL_ERROR, null);
+            if (TcpProbe.isBehindProxy(host, port, isSecure)) {
+                end(Result.LOCAL_ERROR);
             } else {
                 var address = new InetSocketAddress(InetAddress.getByName(host), port);
                 threads.eventLoop.execute(() -> connect(address, timeout));
@@ -123,7 +102,7 @@ public final class PortProbe extends SimpleChannelInboundHandler<Object> {
             ChannelFuture connecting = opened.connect(address);
             connecting.addListener(done -> connected(connecting, address, timeout));
         } catch (IOException | RuntimeException e) {
-            end(Result.LOCAL_ERROR, null);
+            end(Result.LOCAL_ERROR);
         }
     }
 
@@ -134,45 +113,41 @@ public final class PortProbe extends SimpleChannelInboundHandler<Object> {
         } else if (Result.ofConnection(opened.localAddress(), address) == Result.REFUSED) {
             opened.config().setOption(ChannelOption.SO_LINGER, 0); // frees the port at once
             failed(new ConnectException("Connection refused"));
-        } else if (awaitsProgram) {
-            opened.pipeline().addLast(this);
-            stall = threads.eventLoop.schedule(
-                    () -> end(Result.STALLED, null), timeout.toNanos(), TimeUnit.NANOSECONDS);
-            ((DuplexChannel) opened).shutdownOutput();
         } else {
-            end(Result.ACCEPTED, null);
+            opened.pipeline().addLast(this);
+            stall = threads.eventLoop.schedule(() -> end(Result.STALLED), timeout.toNanos(), TimeUnit.NANOSECONDS);
+            ((DuplexChannel) opened).shutdownOutput();
         }
     }
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, Object bytes) {
-        end(Result.ACCEPTED, null);
+        end(Result.ACCEPTED);
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        end(Result.ACCEPTED, null);
+        end(Result.ACCEPTED);
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable reset) {
-        end(Result.ACCEPTED, null);
+        end(Result.ACCEPTED);
     }
 
     private void failed(Throwable cause) {
-        // Netty wraps the BindException of a machine that has run out of ports.
-        boolean isLocal = !(cause instanceof IOException) || cause.getCause() instanceof BindException;
-        end(Result.ofFailure(cause), isLocal ? null : cause);
+
+        end(Result.ofFailure(cause));
     }
 
-    private void end(Result result, @Nullable Throwable failure) {
+    private void end(Result result) {
         if (!hasEnded) {
             hasEnded = true;
             stall.cancel(false);
             if (channel != null && channel.isRegistered()) {
                 channel.close();
             }
-            listener.ended(result, failure);
+            listener.ended(result);
         }
     }
 }

@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Instance;
@@ -38,7 +44,7 @@ class UnconfirmedInstancesTest {
     private final Map<String, Result> ports = new HashMap<>();
     private long now = Long.MAX_VALUE - 5;
     private int checks;
-    private final Map<Target, Long> successes = new HashMap<>();
+    private final Balancer<Target> calls = new Balancer<Target>(it -> it, any -> "", Rules.DEFAULT, () -> 0.5);
     private Long calledNanos;
     private boolean isCalling = true;
 
@@ -57,8 +63,8 @@ class UnconfirmedInstancesTest {
             }
 
             @Override
-            public boolean hasSucceededSince(Target target, long nanos) {
-                return successes.containsKey(target) && successes.get(target) - nanos >= 0;
+            public Balancer<?> balancer() {
+                return calls;
             }
         });
     }
@@ -246,7 +252,7 @@ class UnconfirmedInstancesTest {
     void aCheckThatTimesOutDuringAProcessPauseIsIgnored() {
         set(2, MemberStatus.ALIVE);
         set(2, MemberStatus.DEAD);
-        var check = (PortCheckScheduler.InstanceCheck) keeper.advance(now).get(0);
+        var check = keeper.advance(now).get(0);
 
         now += A_WHILE.toNanos();
         keeper.checked(check, Result.NO_REPLY, now);
@@ -630,7 +636,7 @@ class UnconfirmedInstancesTest {
         lose(2, 3);
 
         for (int minute = 0; minute < 30; minute++) {
-            successes.put(Target.of(instance(2)), now);
+            calls.start(Target.of(instance(2)), Call.Listener.NONE, now).end(Outcome.SUCCESS, now);
             pass(Duration.ofMinutes(1));
         }
         assertThat(called()).containsExactly("2");
@@ -695,7 +701,7 @@ class UnconfirmedInstancesTest {
             List<PortCheckScheduler.Check> due;
             while (!(due = keeper.advance(now)).isEmpty()) {
                 for (PortCheckScheduler.Check it : due) {
-                    var check = (PortCheckScheduler.InstanceCheck) it;
+                    var check = it;
                     checks++;
                     keeper.checked(check, ports.getOrDefault(check.instance().id(), Result.ACCEPTED), now);
                 }

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.internal.catalog.AnswerTracker;
+import io.gossipdiscovery.internal.balancer.AnswerTracker;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
-import io.gossipdiscovery.internal.catalog.ServiceAnswers;
-import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.catalog.UnconfirmedInstances;
 import io.gossipdiscovery.internal.report.answers.CatalogUpdate;
 import io.gossipdiscovery.internal.report.answers.CatalogUpdate.Bucket;
@@ -41,7 +46,9 @@ class ClientCatalogTest {
 
     private static final Seed CUT_OFF = new Seed(OLD.id, false, false);
 
-    private final AnswerTracker calls = new AnswerTracker(nanos -> {});
+    private final Balancer<Target> balancer = new Balancer<Target>(it -> it, any -> "", Rules.DEFAULT, () -> 0.5);
+    private final AnswerTracker calls =
+            new AnswerTracker(List.of(Caller.of("odd", balancer), Caller.of("even", balancer)), nanos -> {});
 
     /** How the client's own connections to some machines end. The others accept them. */
     private final Map<Integer, Result> ports = new HashMap<>();
@@ -162,8 +169,7 @@ class ClientCatalogTest {
         answer(CUT_OFF, 1, 3);
 
         ports.put(3, Result.REFUSED);
-        calls.of("odd").started(target(3), nowNanos);
-        calls.of("odd").failed(target(3), ServiceAnswers.Failure.CONNECTION, nowNanos);
+        start(3).end(ConnectionFailure.REFUSED, nowNanos);
         answer(CUT_OFF, 1, 3);
         ports.clear();
         nowNanos += TimeUnit.MINUTES.toNanos(1);
@@ -175,14 +181,13 @@ class ClientCatalogTest {
     @Test
     void aNewProcessAtAnAddressIsNotBlamedForTheSilenceOfTheOldOne() {
         answer(OLD, 1, 3);
-        calls.of("odd").started(target(3), nowNanos);
-        calls.of("odd").failed(target(3), ServiceAnswers.Failure.CONNECTION, nowNanos);
-        assertThat(calls.of("odd").isFailing(target(3), nowNanos)).isTrue();
+        start(3).end(ConnectionFailure.REFUSED, nowNanos);
+        assertThat(balancer.isFailing(target(3), nowNanos)).isTrue();
 
         changes.put(3, it -> new CatalogEntry(node(3, 2), it.instance(), InstanceState.UP, true, false, false));
         answer(OLD, 1, 3);
 
-        assertThat(calls.of("odd").isFailing(target(3), nowNanos)).isFalse();
+        assertThat(balancer.isFailing(target(3), nowNanos)).isFalse();
     }
 
     @Test
@@ -210,12 +215,12 @@ class ClientCatalogTest {
         answer(OLD, 1, 3, 5);
         doubt(3, InstanceState.SUSPECT);
         doubt(5, InstanceState.SUSPECT);
-        calls.of("odd").answered(target(3), 200, nowNanos, nowNanos);
+        start(3).end(Outcome.ofHttpStatus(200), nowNanos);
 
         answer(OLD, 1, 3, 5);
         assertThat(called()).containsExactlyInAnyOrder(1, 3);
 
-        calls.of("odd").started(target(3), nowNanos);
+        start(3);
         nowNanos += TimeUnit.MILLISECONDS.toNanos(500);
         answer(OLD, 1, 3, 5);
         assertThat(called()).containsExactly(1);
@@ -249,7 +254,7 @@ class ClientCatalogTest {
 
         for (int second = 0; second < 90; second++) {
             nowNanos += TimeUnit.SECONDS.toNanos(1);
-            calls.of("even").answered(target(2), 404, nowNanos, nowNanos);
+            start(2).end(Outcome.ofHttpStatus(404), nowNanos);
             answer(OLD, 1);
         }
 
@@ -278,13 +283,13 @@ class ClientCatalogTest {
         answer(OLD, 3, 5);
         client.noSeedAnswered();
         Seed young = new Seed(RESTARTED.id, true, true);
-        calls.of("odd").started(target(3), nowNanos);
+        start(3);
         nowNanos += TimeUnit.SECONDS.toNanos(1);
 
         answer(young, 9);
         assertThat(called()).containsExactlyInAnyOrder(5, 9);
 
-        calls.of("odd").answered(target(3), 200, 0, nowNanos);
+        start(3).end(Outcome.ofHttpStatus(200), nowNanos);
         answer(young, 9);
         assertThat(called()).containsExactlyInAnyOrder(3, 5, 9);
     }
@@ -369,6 +374,10 @@ class ClientCatalogTest {
         changes.put(
                 machine,
                 it -> new CatalogEntry(it.node(), it.instance(), state, state == InstanceState.SUSPECT, false, false));
+    }
+
+    private Call<Target> start(int number) {
+        return balancer.start(target(number), Call.Listener.NONE, nowNanos);
     }
 
     private static Target target(int machine) {

@@ -95,9 +95,9 @@ class DeadInstancesTest {
         @Override
         public void probe(PortCheckScheduler.Check check, PortProbe.Threads threads, PortProbe.Listener listener) {
             if (isStopped) {
-                listener.ended(TcpProbe.Result.REFUSED, null);
+                listener.ended(TcpProbe.Result.REFUSED);
             } else if (check.target().host().equals("127.0.0.2")) {
-                listener.ended(TcpProbe.Result.NO_REPLY, null);
+                listener.ended(TcpProbe.Result.NO_REPLY);
             } else {
                 SOCKETS.probe(check, threads, listener);
             }

@@ -80,7 +80,7 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
     private final Swim swim;
     private final List<Visibility> visibilities = new ArrayList<>();
     private final Queue<Sent> sent = new ArrayDeque<>();
-    private final Queue<PortCheckScheduler.InstanceCheck> checks = new ArrayDeque<>();
+    private final Queue<PortCheckScheduler.Check> checks = new ArrayDeque<>();
     private final PacketReader reader = new PacketReader(CONFIG.cluster());
     private final PacketWriter writer = new PacketWriter(CONFIG.cluster(), WireFormat.MAX_TCP_BYTES);
 
@@ -209,7 +209,7 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
     private void answerChecks() {
         run(Duration.ofMillis(1));
         for (int left = checks.size(); left > 0; left--) {
-            PortCheckScheduler.InstanceCheck check = checks.remove();
+            PortCheckScheduler.Check check = checks.remove();
             handle(() -> state.checked(check, TcpProbe.Result.REFUSED, now));
         }
     }
@@ -330,7 +330,7 @@ final class MeasuredNode implements Outbox, CatalogDriver.Host {
 
     @Override
     public void start(PortCheckScheduler.Check check) {
-        checks.add((PortCheckScheduler.InstanceCheck) check);
+        checks.add(check);
     }
 
     @Override

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -29,8 +28,6 @@ class PortProbeTest {
     /** The steps that need another thread. They run only if a test runs them. */
     private final BlockingQueue<Runnable> blocking = new LinkedBlockingQueue<>();
 
-    private volatile Throwable failure;
-
     @AfterEach
     void close() {
         eventLoop.close();
@@ -45,13 +42,15 @@ class PortProbeTest {
             client.bind(new InetSocketAddress(HOST, 0));
             client.connect(listening.getLocalSocketAddress());
 
-            assertThat(probe(HOST, listening.getLocalPort(), it -> it.checkPort(PATIENT))
-                            .join())
-                    .isEqualTo(Result.ACCEPTED);
-            assertThat(probe(HOST, client.getLocalPort(), it -> it.checkPort(PATIENT))
+            listening.accept().close();
+
+            var accepted = probe(HOST, listening.getLocalPort(), it -> it.checkProgram(false, PATIENT));
+            listening.accept().close();
+
+            assertThat(accepted.join()).isEqualTo(Result.ACCEPTED);
+            assertThat(probe(HOST, client.getLocalPort(), it -> it.checkProgram(false, PATIENT))
                             .join())
                     .isEqualTo(Result.REFUSED);
-            assertThat(failure).isInstanceOf(ConnectException.class);
         }
     }
 
@@ -85,9 +84,10 @@ class PortProbeTest {
     @Test
     void aHostNameIsLookedUpOnAnotherThread() throws IOException, InterruptedException {
         try (ServerSocket listening = new ServerSocket(0, 5, InetAddress.getByName("localhost"))) {
-            var result = probe("localhost", listening.getLocalPort(), it -> it.checkPort(PATIENT));
+            var result = probe("localhost", listening.getLocalPort(), it -> it.checkProgram(false, PATIENT));
 
             blocking.poll(PATIENT.toSeconds(), TimeUnit.SECONDS).run();
+            listening.accept().close();
 
             assertThat(result.join()).isEqualTo(Result.ACCEPTED);
         }
@@ -99,11 +99,7 @@ class PortProbeTest {
 
     private CompletableFuture<Result> probe(String host, int port, Consumer<PortProbe> start) {
         CompletableFuture<Result> done = new CompletableFuture<>();
-        PortProbe probe =
-                new PortProbe(host, port, new PortProbe.Threads(eventLoop, blocking::add), (result, cause) -> {
-                    failure = cause;
-                    done.complete(result);
-                });
+        PortProbe probe = new PortProbe(host, port, new PortProbe.Threads(eventLoop, blocking::add), done::complete);
         eventLoop.execute(() -> start.accept(probe));
         return done.orTimeout(PATIENT.toSeconds(), TimeUnit.SECONDS);
     }

@@ -253,14 +253,14 @@ public record GossipDiscoveryProperties(
             @DefaultValue("3s") Duration grace) {}
 
     /**
-     * Load balancing, with Spring's round robin or the load balancer of the optional module gossip-discovery-calls.
+     * Load balancing, to which the optional module gossip-discovery-calls can add.
      *
-     * @param avoidUnresponsive Whether a caller passes over an instance that leaves its calls unanswered, while other
-     *     instances answer. A balancer that the application defines never does.
-     * @param enabled Whether the load balancer of gossip-discovery-calls replaces Spring's round robin. It needs that
-     *     dependency, and adds outlier detection, ejection, the fallback, and the counts of calls. The properties 'ejection-time', 'choice' and 'fallback' need it.
+     * @param avoidUnresponsive Whether an instance that does not answer, or is clearly slower than the others, hands its
+     *     calls to one that has room. If false, the starter leaves Spring's round robin in place.
+     * @param enabled Whether the load balancer also judges statuses, fails over between priorities and to the fallback,
+     *     and counts calls. This needs the dependency gossip-discovery-calls. The properties 'ejection-time', 'choice' and 'fallback' need it.
      * @param ejectionTime Longest time for which the load balancer ignores an instance to which it
-     *     cannot connect. The instance returns earlier as soon as a check connects. 0 turns this
+     *     cannot connect. A trial call comes earlier, at least every 13 seconds while the service is busy. 0 turns this
      *     off.
      * @param choice How an instance is chosen within a priority. 'adaptive' is round robin in which
      *     calls move from a failing or overloaded instance to a better one. 'round-robin' never

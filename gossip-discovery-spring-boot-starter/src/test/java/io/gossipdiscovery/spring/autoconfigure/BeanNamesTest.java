@@ -37,7 +37,7 @@ class BeanNamesTest {
         }
 
         @Bean
-        Object gossipConnectionCheck() {
+        Object gossipFallbackCheck() {
             return new Object();
         }
     }

@@ -2,7 +2,7 @@ package io.gossipdiscovery.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.gossipdiscovery.calls.internal.NamedBalancer;
 import io.gossipdiscovery.calls.internal.NodeCalls;
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
 import io.gossipdiscovery.calls.internal.balancer.CallWindow;
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.catalog.Caller;
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
@@ -257,7 +259,7 @@ final class Cluster implements AutoCloseable {
 
     /** Does the same with another pause between the calls. */
     void keepCallingFrom(String id, String service, String failing, Duration pause) {
-        Balancer<CatalogEntry> balancer = newBalancer(id, service);
+        PriorityBalancer<CatalogEntry> balancer = newBalancer(id, service);
         LongConsumer call = now -> {
             CatalogEntry chosen = balancer.pick(List.of(), now).orElseThrow();
             boolean fails = chosen.instance().id().matches(failing);
@@ -277,7 +279,7 @@ final class Cluster implements AutoCloseable {
      * in {@code every} has had the outcome.
      */
     void keepCallingFrom(String id, String service, int every, Outcome outcome) {
-        Balancer<CatalogEntry> balancer = newBalancer(id, service);
+        PriorityBalancer<CatalogEntry> balancer = newBalancer(id, service);
         long start = System.nanoTime();
         long change = start - Duration.ofMinutes(4).toNanos();
         long pause = 8_000_000L * service.length();
@@ -310,8 +312,8 @@ final class Cluster implements AutoCloseable {
         }
 
         @Override
-        public boolean hasSucceededSince(Target target, long nanos) {
-            return false;
+        public Balancer<?> balancer() {
+            return new Balancer<Target>(it -> it, any -> "", Rules.DEFAULT, () -> 0.5);
         }
     }
 
@@ -323,18 +325,18 @@ final class Cluster implements AutoCloseable {
 
     /** Lets the member of an instance start a call that never ends. */
     void hangInCall(String id, String service) {
-        Balancer<CatalogEntry> balancer = newBalancer(id, service);
+        PriorityBalancer<CatalogEntry> balancer = newBalancer(id, service);
         long now = System.nanoTime();
         balancer.start(balancer.pick(List.of(), now).orElseThrow(), now);
         members.get(id).callers().add(new NamedBalancer(service, balancer));
     }
 
-    private Balancer<CatalogEntry> newBalancer(String id, String service) {
+    private PriorityBalancer<CatalogEntry> newBalancer(String id, String service) {
         Node member = members.get(id);
         await(node -> member.catalog().all(service).size()
                 == node.catalog().all(service).size());
-        Balancer<CatalogEntry> balancer =
-                new Balancer<>(it -> Target.of(it.instance()), Math::random, Duration.ZERO, false);
+        PriorityBalancer<CatalogEntry> balancer = new PriorityBalancer<>(
+                it -> Target.of(it.instance()), Math::random, new Rules(true, false, true, Duration.ZERO));
         balancer.update(member.select(service).candidates(), System.nanoTime());
         return balancer;
     }

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.browser;
 
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.model.InstanceStatus;
 import java.io.IOException;
 import java.nio.file.Files;

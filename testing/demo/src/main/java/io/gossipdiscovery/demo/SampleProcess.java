@@ -1,6 +1,6 @@
 package io.gossipdiscovery.demo;
 
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.processes.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.integration;
 
+import org.springframework.http.HttpStatus;
+import org.springframework.cloud.gateway.filter.GlobalFilter;
 import static io.gossipdiscovery.integration.Callers.SERVICE;
 
 import io.netty.resolver.DefaultAddressResolverGroup;
@@ -42,7 +44,10 @@ import reactor.netty.http.client.HttpClient;
 
 /** The two applications of {@link Callers}. */
 final class CallerApplications {
-    private CallerApplications() {}
+    /** A filter of each gateway answers the requests of this tenant itself, after the load balancer has chosen. */
+static final String CACHED_TENANT = "cached";
+
+private CallerApplications() {}
 
     /** Netty's own resolver would ask a name server. */
     static HttpClient withHostsFile(HttpClient client) {
@@ -123,8 +128,8 @@ final class CallerApplications {
                     String.class, String.class, null, (request, body) -> body.replace("0", "zero"));
             return GatewayRouterFunctions.route(SERVICE)
                     .route(RequestPredicates.path("/http/**"), HandlerFunctions.http())
-                    .before(it -> it.path().endsWith("/modify") ? modify.apply(it) : it)
-                    .filter(LoadBalancerFilterFunctions.lb(SERVICE))
+                    .before(it -> it.path().endsWith("/modify") ? modify.apply(it) : it).filter(LoadBalancerFilterFunctions.lb(SERVICE))
+ .filter((request, next) -> CACHED_TENANT.equals(request.headers().firstHeader("X-Tenant")) ? ServerResponse.ok().build() : next.handle(request))
                     .build();
         }
     }
@@ -161,6 +166,13 @@ final class CallerApplications {
                     });
             routes.route(r -> r.path("/stock/**").uri("lb://" + SERVICE));
             return routes.build();
+        }
+
+        @Bean
+        GlobalFilter cache() {
+            return (exchange, chain) -> CACHED_TENANT.equals(exchange.getRequest().getHeaders().getFirst("X-Tenant"))
+                    ? Mono.fromRunnable(() -> exchange.getResponse().setStatusCode(HttpStatus.OK))
+                    : chain.filter(exchange);
         }
 
         @Bean

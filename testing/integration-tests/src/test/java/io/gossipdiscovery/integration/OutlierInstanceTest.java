@@ -5,11 +5,11 @@ import static io.gossipdiscovery.integration.Http.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
 import io.gossipdiscovery.calls.internal.balancer.CandidateSubset;
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.integration.Callers.Caller;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
@@ -136,7 +136,7 @@ class OutlierInstanceTest {
         LoadBalancerClientFactory factory = caller.application().getBean(LoadBalancerClientFactory.class);
         Mono.from(factory.getInstance(SERVICE).choose()).block(LIMIT);
 
-        Balancer<ServiceInstance> balancer = balancerOf(caller);
+        PriorityBalancer<ServiceInstance> balancer = balancerOf(caller);
         long now = System.nanoTime();
         ServiceInstance good = balancer.offer(CandidateSubset.ALL, now).stream()
                 .filter(it -> it.getPort() == healthy.port())
@@ -145,7 +145,7 @@ class OutlierInstanceTest {
         balancer.start(good, now - Duration.ofDays(1).toNanos()).end(Outcome.SUCCESS, now);
     }
 
-    private static Balancer<ServiceInstance> balancerOf(Caller caller) {
+    private static PriorityBalancer<ServiceInstance> balancerOf(Caller caller) {
         return caller.application()
                 .getBean(ServiceBalancers.class)
                 .balancer(SERVICE)
@@ -159,7 +159,7 @@ class OutlierInstanceTest {
      * some.
      */
     private void awaitAvoidance(Caller caller) {
-        Balancer<ServiceInstance> balancer = balancerOf(caller);
+        PriorityBalancer<ServiceInstance> balancer = balancerOf(caller);
         AtomicInteger polls = new AtomicInteger();
         until(() -> {
             long now = System.nanoTime();

@@ -72,7 +72,7 @@ class SameRequestsTest {
         assertThat(Collections.replaceAll(
                         expected,
                         RoundRobinLoadBalancer.class.getName(),
-                        LbScheme.class.getPackageName() + ".AnsweringRoundRobin"))
+                        LbScheme.class.getPackageName() + ".GossipLoadBalancer"))
                 .isTrue();
 
         assertThat(callHandlingOf(ours.byName.get(client).application())).containsExactlyInAnyOrderElementsOf(expected);

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.integration;
 
+import io.gossipdiscovery.internal.balancer.Target;
+import java.util.concurrent.Callable;
 import static io.gossipdiscovery.integration.Callers.SERVICE;
 import static io.gossipdiscovery.integration.Http.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -97,12 +99,13 @@ class UnresponsiveCallsTest {
                 Backend bad = Backend.plain()) {
             register(caller, false, bad.port(), good.port());
             bad.hangUp(true);
-            calls(caller);
+            caller.succeeds("http", "POST", "order");
+            caller.succeeds("http", "POST", "order");
             bad.hangUp(false);
             bad.answerWith("500 Internal Server Error");
             calls(caller);
 
-            assertThat(good.arrivals).hasSize(CALLS);
+            assertThat(good.arrivals).hasSize(1 + CALLS / 2);
         }
     }
 
@@ -119,6 +122,38 @@ class UnresponsiveCallsTest {
 
             stuck.forgetHangingCalls();
             await().atMost(LIMIT).until(() -> goodShareOfConcurrentCalls(caller, good) == 0.5);
+        }
+    }
+
+    Stream<String> gateways() {
+        return clients().filter(it -> it.contains("gateway"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("gateways")
+    void onlyTheInstancesOwnResponseIsAnAnswer(String gateway) throws Exception {
+        Caller caller = patient.byName.get(gateway);
+        try (Backend only = Backend.plain()) {
+            register(caller, false, only.port(), only.port());
+            long start = System.nanoTime();
+            Callable<Boolean> hasAnswered = () -> node(caller)
+                    .discovery()
+                    .callers()
+                    .answers()
+                    .of(SERVICE)
+                    .anyMatch(it -> it.hasSucceededSince(new Target("127.0.0.1", only.port()), start));
+
+            Callers.TENANT.set(CallerApplications.CACHED_TENANT);
+            try {
+                assertThat(calls(caller)).containsOnly(true);
+            } finally {
+                Callers.TENANT.remove();
+            }
+            assertThat(only.arrivals).isEmpty();
+            assertThat(hasAnswered.call()).isFalse();
+
+            calls(caller);
+            await().atMost(LIMIT).until(hasAnswered);
         }
     }
 

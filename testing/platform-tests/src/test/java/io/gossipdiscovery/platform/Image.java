@@ -1,6 +1,6 @@
 package io.gossipdiscovery.platform;
 
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.network.GuideBlocks;
 import java.net.URI;
 import java.net.URL;

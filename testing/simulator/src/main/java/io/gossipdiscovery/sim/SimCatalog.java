@@ -25,7 +25,7 @@ final class SimCatalog implements CatalogDriver.Host {
     private final SimWorld world;
     private final SimNode node;
     private final NodeOutput output;
-    private final Queue<PortCheckScheduler.InstanceCheck> started = new ArrayDeque<>();
+    private final Queue<PortCheckScheduler.Check> started = new ArrayDeque<>();
     private long wakeUps;
 
     SimCatalog(SimWorld world, SimNode node, NodeOutput output) {
@@ -39,7 +39,7 @@ final class SimCatalog implements CatalogDriver.Host {
             driver.requestRun();
             driver.run(world.nowNanos());
             while (!started.isEmpty()) {
-                PortCheckScheduler.InstanceCheck check = started.remove();
+                PortCheckScheduler.Check check = started.remove();
                 Result result = resultOf(check) == Result.REFUSED ? Result.REFUSED : Result.ACCEPTED;
                 driver.checked(check, result, world.nowNanos());
                 driver.run(world.nowNanos());
@@ -54,7 +54,7 @@ final class SimCatalog implements CatalogDriver.Host {
         }
     }
 
-    private Result resultOf(PortCheckScheduler.InstanceCheck check) {
+    private Result resultOf(PortCheckScheduler.Check check) {
         SimNode owner = world.node(
                 SimAddresses.node(check.node().address(), world.nodes().size()));
         if (owner.isAlive()) {
@@ -70,7 +70,7 @@ final class SimCatalog implements CatalogDriver.Host {
 
     @Override
     public void start(PortCheckScheduler.Check any) {
-        PortCheckScheduler.InstanceCheck check = (PortCheckScheduler.InstanceCheck) any;
+        PortCheckScheduler.Check check = any;
         if (!world.setup().hasLiveCatalogs()) {
             started.add(check);
             return;

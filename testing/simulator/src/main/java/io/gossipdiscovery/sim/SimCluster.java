@@ -1,7 +1,7 @@
 package io.gossipdiscovery.sim;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.catalog.AnswerTracker;
+import io.gossipdiscovery.internal.balancer.AnswerTracker;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;

@@ -1,21 +1,17 @@
 package io.gossipdiscovery.calls;
 
 import io.gossipdiscovery.calls.Rule.Wish;
-import io.gossipdiscovery.calls.internal.NamedBalancer;
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
-import io.gossipdiscovery.calls.internal.balancer.Call;
 import io.gossipdiscovery.calls.internal.balancer.CandidateSubset;
-import io.gossipdiscovery.calls.internal.balancer.CheckRequest;
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.catalog.Selection;
-import io.gossipdiscovery.internal.catalog.CatalogKeeper;
-import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.PriorityOrder;
-import io.gossipdiscovery.internal.catalog.Target;
-import io.gossipdiscovery.internal.report.calls.ConnectionFailure;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +27,6 @@ interface Client {
 
     /** Returns empty if there is no instance for the request. */
     Optional<Attempt> start(Wish wish, List<Target> tried);
-
-    /** Returns the connections that should be tried now, with a receiver for each result. */
-    List<Check> startChecks();
-
-    /** A connection to try. The result is empty if it succeeds. */
-    record Check(Target target, Consumer<Optional<ConnectionFailure>> onResult) {}
 
     /**
      * The control: Spring Cloud LoadBalancer over the list of a discovery client. In a migration,
@@ -91,11 +81,6 @@ interface Client {
             Endpoint chosen = left.get(left.size() == 1 ? 0 : turn++ % left.size());
             return Optional.of(new Attempt(chosen, outcome -> {}, failure -> {}));
         }
-
-        @Override
-        public List<Check> startChecks() {
-            return List.of();
-        }
     }
 
     /** The production class, driven in the way that the adapter for Spring drives it. */
@@ -104,8 +89,7 @@ interface Client {
         private final Rule rule;
         private final int zone;
         private final Timeline timeline;
-        private final Balancer<Endpoint> balancer;
-        private final CatalogKeeper node = new CatalogKeeper();
+        private final PriorityBalancer<Endpoint> balancer;
 
         /** What the discovery client lists. */
         private List<Endpoint> listed = List.of();
@@ -115,8 +99,7 @@ interface Client {
             this.rule = rule;
             this.zone = zone;
             this.timeline = timeline;
-            balancer = new Balancer<>(Endpoint::target, dice::fraction, Balancer.DEFAULT_EJECTION_TIME, true);
-            node.callers().add(new NamedBalancer("orders", balancer));
+            balancer = new PriorityBalancer<>(Endpoint::target, dice::fraction, Rules.WITH_STATUSES);
         }
 
         @Override
@@ -151,20 +134,6 @@ interface Client {
                     call.instance(),
                     outcome -> call.end(outcome, timeline.nanos()),
                     failure -> call.end(failure, timeline.nanos()));
-        }
-
-        @Override
-        public List<Check> startChecks() {
-            List<Check> checks = new ArrayList<>();
-            for (PortCheckScheduler.Check due : node.advance(timeline.nanos())) {
-                var check = (PortCheckScheduler.BalancerCheck) due;
-                CheckRequest request = ((NamedBalancer.Check) check.request()).request();
-                checks.add(new Check(request.target(), result -> {
-                    balancer.checked(request, result, check.startNanos(), timeline.nanos());
-                    node.checks().end(due, result.isEmpty());
-                }));
-            }
-            return checks;
         }
     }
 }

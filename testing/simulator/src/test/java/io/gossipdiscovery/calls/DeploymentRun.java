@@ -9,17 +9,15 @@ import io.gossipdiscovery.calls.Deployment.Retries;
 import io.gossipdiscovery.calls.Deployment.Symptom;
 import io.gossipdiscovery.calls.Deployment.Trouble;
 import io.gossipdiscovery.calls.Rule.Wish;
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
 import io.gossipdiscovery.catalog.Selection;
-import io.gossipdiscovery.internal.catalog.Target;
-import io.gossipdiscovery.internal.report.calls.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Target;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Runs a {@link Deployment} once with one kind of client, and adds the result to a tally. */
 final class DeploymentRun {
@@ -44,8 +42,6 @@ final class DeploymentRun {
 
         /** Tells what the control would find, whichever client makes the calls. */
         final Client.RoundRobin control;
-
-        final Set<Target> refusedBy = new HashSet<>();
 
         /** The host that has last answered in each session. */
         final Map<Integer, String> sessions = new HashMap<>();
@@ -147,7 +143,7 @@ final class DeploymentRun {
     private void attempt(Request request, List<Target> tried) {
         List<Target> told = clients.retries() == Retries.TOLD ? tried : List.of();
         Optional<Attempt> started = request.from.client.start(request.wish, told);
-        startChecks(request.from);
+
         audit(request, started.map(Attempt::endpoint));
         if (started.isEmpty()) {
             finish(request, false);
@@ -159,7 +155,7 @@ final class DeploymentRun {
         if (failure.isPresent()) {
             timeline.at(timeline.now() + connectSeconds(endpoint), () -> {
                 attempt.onFailure().accept(failure.get());
-                request.from.refusedBy.add(endpoint.target());
+
                 ended(request, tried, endpoint, Outcome.ERROR);
             });
             return;
@@ -172,7 +168,7 @@ final class DeploymentRun {
     }
 
     private void ended(Request request, List<Target> tried, Endpoint endpoint, Outcome outcome) {
-        startChecks(request.from);
+
         boolean isRetried = outcome == Outcome.ERROR || outcome == Outcome.TIMEOUT;
 
         if (isRetried && tried.isEmpty() && clients.retries() != Retries.NONE) {
@@ -209,28 +205,6 @@ final class DeploymentRun {
         if (!ofControl.isEmpty()) {
             tally.attempts++;
             tally.standbyAttempts += chosen.isListed() ? 0 : 1;
-        }
-        if (request.from.refusedBy.contains(chosen.target())
-                && connect(chosen).isPresent()
-                && alternatives(request).stream().anyMatch(it -> connect(it).isEmpty())) {
-            tally.repeatedRefusals++;
-        }
-    }
-
-    /** The balancer runs the application's rule once, and never chooses an instance that the rule has left out. */
-    private List<Endpoint> alternatives(Request request) {
-        return clients.rule().seesOnlyListedInstances()
-                ? request.from.control.allowed(request.wish)
-                : List.copyOf(registry.endpoints());
-    }
-
-    private void startChecks(Application application) {
-        for (Client.Check check : application.client.startChecks()) {
-            Endpoint endpoint = endpoints.get(check.target());
-            Optional<ConnectionFailure> result = connect(endpoint);
-            timeline.at(
-                    timeline.now() + connectSeconds(endpoint),
-                    () -> check.onResult().accept(result));
         }
     }
 

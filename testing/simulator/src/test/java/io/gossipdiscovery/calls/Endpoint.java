@@ -1,6 +1,6 @@
 package io.gossipdiscovery.calls;
 
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.balancer.Target;
 
 /**
  * An instance in a {@link Deployment}, with the facts that rules look at.

@@ -16,6 +16,15 @@ sealed interface Fault {
     /** A sick instance accepts requests and never answers. */
     record Hang() implements Fault {}
 
+    /**
+     * The first instance hangs. Some seconds after that has begun, each other sick one stands still
+     * once.
+     */
+    record HangAndPause(double after, double seconds) implements Fault {}
+
+    /** A sick instance refuses connections. */
+    record Refusal() implements Fault {}
+
     /** A sick instance needs this many times as long for its work. */
     record Slow(double factor) implements Fault {}
 

@@ -64,12 +64,14 @@ class GeneratedDeploymentsTest {
         assertThat(alike.average(moved)).isLessThanOrEqualTo(10);
     }
 
-    /** Only the calls that start before the first refusal is known can fail. */
+    /** The rest are trial calls, and calls for which the rule allows no other instance or none has room. */
     @Test
-    void aStoppedInstanceCostsEachCallerOneCallIfTheRuleAllowsAnother() {
+    void stoppedInstancesCostFewerCallsThanWithRoundRobin() {
         Results<Deployment> stopped = results.where(Deployment::hasStoppedInstances);
 
-        assertThat(stopped.describe(it -> it.ours().repeatedRefusals > 0)).isEmpty();
+        Results.printRow("stopped instances: failed calls, as a ratio to round robin", stopped.failureRatio());
+        assertThat(stopped.failureRatio()).isLessThanOrEqualTo(0.75);
+        assertThat(stopped.describe(Comparison::isClearlyWorse)).isEmpty();
     }
 
     @Test

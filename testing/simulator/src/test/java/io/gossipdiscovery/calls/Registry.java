@@ -2,9 +2,9 @@ package io.gossipdiscovery.calls;
 
 import io.gossipdiscovery.calls.Deployment.Layout;
 import io.gossipdiscovery.catalog.Selection;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.Router;
-import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.calls;
 
 import io.gossipdiscovery.calls.Fault.ColdStart;
+import io.gossipdiscovery.calls.Policy.Ending;
 import io.gossipdiscovery.calls.Scenario.Request;
 import io.gossipdiscovery.calls.Server.Answer;
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.balancer.Target;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -109,17 +109,22 @@ final class ScenarioRun {
         Answer answer = choice.server().answer(request);
         double deadline = request.time() + scenario.traffic().timeout();
         boolean isLate = answer.time() > deadline;
-        if (request.isReported() && choice.onEnd().isPresent()) {
-            // A read timeout and the cancellation by a time limiter are reported alike.
-            Outcome outcome = isLate ? Outcome.TIMEOUT : Outcome.ofHttpStatus(answer.status());
+        boolean isReported =
+                request.isReported() && (!isLate || scenario.traffic().reportsTimeouts());
+        if (isReported && choice.onEnd().isPresent()) {
+            Ending ending = isLate ? new Ending.Timeout() : endingOf(answer);
             timeline.at(
                     Math.min(answer.time(), deadline),
-                    () -> choice.onEnd().get().accept(outcome));
+                    () -> choice.onEnd().get().accept(ending));
         }
         if (request.time() >= scenario.measuredFrom()) {
             tally.count(!isLate && answer.isRight());
             tally.callsByPosition.merge(choice.server().position(), 1, Integer::sum);
             tally.callsToFirst += choice.server() == servers.get(0) ? 1 : 0;
         }
+    }
+
+    private static Ending endingOf(Answer answer) {
+        return answer.status() == Answer.REFUSED ? new Ending.Refused() : new Ending.Response(answer.status());
     }
 }

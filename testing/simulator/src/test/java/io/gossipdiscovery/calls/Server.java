@@ -6,7 +6,7 @@ import io.gossipdiscovery.calls.Scenario.Cache;
 import io.gossipdiscovery.calls.Scenario.Incident;
 import io.gossipdiscovery.calls.Scenario.Request;
 import io.gossipdiscovery.calls.Scenario.Service;
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.balancer.Target;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,6 +28,9 @@ final class Server {
      * @param isRight whether the user has got what the request asked for
      */
     record Answer(int status, double time, boolean isRight) {
+        /** Stands in for the status if the connection was refused. */
+        static final int REFUSED = 0;
+
         static final Answer NEVER = new Answer(200, Scenario.FOR_EVER, false);
 
         static Answer of(Request request, double time) {
@@ -103,15 +106,25 @@ final class Server {
         }
     }
 
+    boolean refusesConnections(double now) {
+        return faultAt(now) instanceof Fault.Refusal;
+    }
+
+    private Fault faultAt(double now) {
+        Incident incident = scenario.incident();
+        return position < incident.sick() && incident.isActive(now) ? incident.fault() : Fault.NONE;
+    }
+
     Answer answer(Request request) {
         double now = request.time();
-        Incident incident = scenario.incident();
-        boolean isSick = position < incident.sick() && incident.isActive(now);
-        Fault fault = isSick ? incident.fault() : Fault.NONE;
+        if (refusesConnections(now)) {
+            return new Answer(Answer.REFUSED, now + AT_ONCE, false);
+        }
+        Fault fault = faultAt(now);
         if (fault instanceof Fault.WrongStatus wrong && request.luck() < wrong.share()) {
             return new Answer(wrong.status(), now + AT_ONCE, false);
         }
-        if (fault instanceof Fault.Hang) {
+        if (fault instanceof Fault.Hang || fault instanceof Fault.HangAndPause && position == 0) {
             return Answer.NEVER;
         }
         Condition condition = scenario.condition().at(now);
@@ -125,7 +138,7 @@ final class Server {
             Arrays.fill(cachedUntil, 0);
             hasLostCache = true;
         }
-        double awake = fault instanceof Fault.Pauses pauses ? endOfPause(pauses, now) : now;
+        double awake = endOfPause(fault, now);
         if (request.status() != 200 && !scenario.traffic().background().isAfterWork()) {
             return Answer.of(request, awake + AT_ONCE);
         }
@@ -142,10 +155,17 @@ final class Server {
         return work(request, awake, slowness * condition.slowness(request));
     }
 
-    /** Returns the end of the current pause, or the current time between two pauses. */
-    private double endOfPause(Fault.Pauses pauses, double now) {
-        double shifted = now - scenario.incident().from() + position * PHASE * pauses.period();
-        return now + Math.max(0, pauses.seconds() - shifted % pauses.period());
+    /** Returns the end of the current pause, or the current time if there is none. */
+    private double endOfPause(Fault fault, double now) {
+        double elapsed = now - scenario.incident().from();
+        if (fault instanceof Fault.Pauses pauses) {
+            double shifted = elapsed + position * PHASE * pauses.period();
+            return now + Math.max(0, pauses.seconds() - shifted % pauses.period());
+        }
+        if (fault instanceof Fault.HangAndPause pause && elapsed >= pause.after()) {
+            return now + Math.max(0, pause.after() + pause.seconds() - elapsed);
+        }
+        return now;
     }
 
     private boolean exceedsRateLimit(double now) {

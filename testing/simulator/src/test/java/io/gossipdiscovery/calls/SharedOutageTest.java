@@ -2,9 +2,10 @@ package io.gossipdiscovery.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import java.time.Duration;
@@ -39,7 +40,8 @@ class SharedOutageTest {
 
     private static int lost(int run, double rate, int outage) {
         Dice dice = new Dice(run);
-        Balancer<String> balancer = new Balancer<>(it -> new Target(it, 80), dice::fraction, Duration.ZERO, true);
+        PriorityBalancer<String> balancer = new PriorityBalancer<>(
+                it -> new Target(it, 80), dice::fraction, new Rules(true, true, true, Duration.ZERO));
         balancer.update(
                 Stream.of("recovers", "broken")
                         .map(it -> Candidate.of(it, Priority.HEALTHY))

@@ -29,12 +29,6 @@ final class Tally {
     long attempts;
     long standbyAttempts;
 
-    /**
-     * The attempts that went to an instance which had already refused a connection of the same
-     * caller, although an instance that runs could have taken them.
-     */
-    long repeatedRefusals;
-
     void count(boolean isGood) {
         calls++;
         failedCalls += isGood ? 0 : 1;

@@ -1,5 +1,5 @@
 /**
- * Compares the production {@link io.gossipdiscovery.calls.internal.balancer.Balancer} with round robin in
+ * Compares the production {@link io.gossipdiscovery.calls.internal.balancer.PriorityBalancer} with round robin in
  * generated scenarios, in virtual time. All times in this package are in seconds.
  *
  * <p>There are two families. A {@link io.gossipdiscovery.calls.Scenario} has one group of equal

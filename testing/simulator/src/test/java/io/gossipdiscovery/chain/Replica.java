@@ -2,13 +2,15 @@ package io.gossipdiscovery.chain;
 
 import io.gossipdiscovery.calls.internal.LocalCalls;
 import io.gossipdiscovery.calls.internal.NamedBalancer;
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
-import io.gossipdiscovery.calls.internal.balancer.Call;
 import io.gossipdiscovery.calls.internal.balancer.CallWindow;
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.calls.internal.metrics.ServedRequests.Failure;
-import io.gossipdiscovery.internal.catalog.Caller;
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.routing.Candidate;
@@ -56,7 +58,7 @@ final class Replica {
 
     private double loadedAt;
     private final Chain chain;
-    private final Balancer<Replica> balancer;
+    private final PriorityBalancer<Replica> balancer;
 
     private record UncountedCaller(String service) implements Caller {
         @Override
@@ -65,8 +67,8 @@ final class Replica {
         }
 
         @Override
-        public boolean hasSucceededSince(Target target, long nanos) {
-            return false;
+        public Balancer<?> balancer() {
+            return new Balancer<Target>(it -> it, any -> "", Rules.DEFAULT, () -> 0.5);
         }
     }
 
@@ -75,8 +77,10 @@ final class Replica {
         this.member = member;
         this.callee = callee;
         instance = member.instances().get(0);
-        balancer = new Balancer<>(
-                it -> Target.of(it.instance), chain.random.split()::nextDouble, Duration.ZERO, chain.isAdaptive);
+        balancer = new PriorityBalancer<>(
+                it -> Target.of(it.instance),
+                chain.random.split()::nextDouble,
+                new Rules(true, chain.isAdaptive, true, Duration.ZERO));
         balancers.add(new NamedBalancer(callee, balancer));
         calls = new LocalCalls(chain.countsCalls ? balancers : List.of(new UncountedCaller(callee)));
     }

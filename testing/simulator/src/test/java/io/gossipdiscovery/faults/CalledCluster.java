@@ -1,16 +1,21 @@
 package io.gossipdiscovery.faults;
 
-import io.gossipdiscovery.internal.catalog.AnswerTracker;
+import io.gossipdiscovery.internal.balancer.AnswerTracker;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.RoundRobin;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.Router;
-import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.sim.SimCluster;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 
 /**
@@ -67,8 +72,7 @@ final class CalledCluster {
 
     /** Lets each caller call a service from now on. */
     void call(String service, double perSecond, Duration latency) {
-        callers.forEach(it ->
-                it.callSoon(service, perSecond, latency, random.split(), new AtomicInteger(random.nextInt(1000))));
+        callers.forEach(it -> it.begin(service, perSecond, latency));
     }
 
     /** Returns for each caller how long it has taken to stop listing the instance of a node. */
@@ -101,7 +105,7 @@ final class CalledCluster {
     final class Caller {
         final int node;
         private final Router router = Router.create().forListing();
-        private final AnswerTracker answers = new AnswerTracker(this::sweepIn);
+        private final AnswerTracker answers = new AnswerTracker(new ArrayList<>(), this::sweepIn);
 
         private Caller(int node) {
             this.node = node;
@@ -115,50 +119,57 @@ final class CalledCluster {
             return list(STOCK).stream().anyMatch(it -> nodeOf(it) == member);
         }
 
+        private void begin(String service, double perSecond, Duration latency) {
+            Balancer<Instance> balancer =
+                    new Balancer<>(Target::of, any -> "", Rules.DEFAULT, new SplittableRandom(node)::nextDouble);
+            answers.add(io.gossipdiscovery.internal.balancer.Caller.of(service, balancer));
+            callSoon(
+                    service,
+                    balancer,
+                    perSecond,
+                    latency,
+                    random.split(),
+                    new RoundRobin(new SplittableRandom(random.nextInt(1000))::nextDouble));
+        }
+
         private void callSoon(
-                String service, double perSecond, Duration latency, SplittableRandom own, AtomicInteger turn) {
+                String service,
+                Balancer<Instance> balancer,
+                double perSecond,
+                Duration latency,
+                SplittableRandom own,
+                RoundRobin turn) {
             cluster.in(Duration.ofNanos((long) (own.nextExponential() / perSecond * 1e9)), () -> {
                 List<Instance> listed = list(service);
                 if (listed.isEmpty()) {
                     failedCalls++;
                 } else if (cluster.node(node).isRunning()) {
                     call(
-                            answers.of(service)
-                                    .choose(
-                                            listed,
-                                            turn,
-                                            Target::of,
-                                            cluster.node(node).catalog(),
-                                            cluster.now().toNanos()),
+                            balancer,
+                            balancer.pick(listed, turn, List.of(), cluster.now().toNanos()),
                             latency);
                 }
-                callSoon(service, perSecond, latency, own, turn);
+                callSoon(service, balancer, perSecond, latency, own, turn);
             });
         }
 
-        private void call(Instance instance, Duration latency) {
-            if (reportsCalls) {
-                answers.of(instance.service())
-                        .started(Target.of(instance), cluster.now().toNanos());
-            }
-            Duration start = cluster.now();
-            Duration deadline = start.plus(latency).plus(READ_TIMEOUT);
-            cluster.in(latency, () -> awaitResponse(instance, start, deadline));
+        private void call(Balancer<Instance> balancer, Instance instance, Duration latency) {
+            Optional<Call<Instance>> call = reportsCalls
+                    ? Optional.of(balancer.start(
+                            instance, Call.Listener.NONE, cluster.now().toNanos()))
+                    : Optional.empty();
+            Duration deadline = cluster.now().plus(latency).plus(READ_TIMEOUT);
+            cluster.in(latency, () -> awaitResponse(instance, call, deadline));
         }
 
         /** A paused instance answers when it resumes. */
-        private void awaitResponse(Instance instance, Duration start, Duration deadline) {
+        private void awaitResponse(Instance instance, Optional<Call<Instance>> call, Duration deadline) {
             if (cluster.node(nodeOf(instance)).isRunning() && cluster.network().isOpen(node, nodeOf(instance))) {
-                answers.of(instance.service())
-                        .answered(
-                                Target.of(instance),
-                                200,
-                                start.toNanos(),
-                                cluster.now().toNanos());
+                call.ifPresent(it -> it.end(Outcome.SUCCESS, cluster.now().toNanos()));
             } else if (cluster.now().compareTo(deadline) >= 0) {
                 failedCalls++;
             } else {
-                cluster.in(STEP, () -> awaitResponse(instance, start, deadline));
+                cluster.in(STEP, () -> awaitResponse(instance, call, deadline));
             }
         }
 

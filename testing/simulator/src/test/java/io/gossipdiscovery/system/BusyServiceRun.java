@@ -3,14 +3,14 @@ package io.gossipdiscovery.system;
 import io.gossipdiscovery.calls.Dice;
 import io.gossipdiscovery.calls.Workers;
 import io.gossipdiscovery.calls.internal.NamedBalancer;
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
-import io.gossipdiscovery.calls.internal.balancer.Call;
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.catalog.Selection;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.Router;
-import io.gossipdiscovery.internal.catalog.ServiceAnswers.Failure;
-import io.gossipdiscovery.internal.catalog.Target;
-import io.gossipdiscovery.internal.report.calls.ConnectionFailure;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.system.BusyService.Fault;
@@ -215,7 +215,7 @@ final class BusyServiceRun {
         private final Dice dice;
         private final Router router = Router.create().forListing();
 
-        private final Balancer<Target> balancer;
+        private final PriorityBalancer<Target> balancer;
         private final RoundRobinCaller roundRobin;
         private @Nullable Selection balanced;
         private int position;
@@ -223,10 +223,9 @@ final class BusyServiceRun {
         Client(NodeProcess process, Dice dice) {
             this.process = process;
             this.dice = dice;
-            balancer = new Balancer<>(it -> it, dice.split()::fraction, Balancer.DEFAULT_EJECTION_TIME, true);
+            balancer = new PriorityBalancer<>(it -> it, dice.split()::fraction, Rules.WITH_STATUSES);
             roundRobin = new RoundRobinCaller(process, Platform.ORDERS);
-            process.callers()
-                    .add(policy == Policy.BALANCER ? new NamedBalancer(Platform.ORDERS, balancer) : roundRobin);
+            process.answers.add(policy == Policy.BALANCER ? new NamedBalancer(Platform.ORDERS, balancer) : roundRobin);
         }
 
         Selection selection() {
@@ -249,7 +248,7 @@ final class BusyServiceRun {
             if (target == null) {
                 failed++;
             } else {
-                roundRobin.answers.started(target, process.nanoTime());
+
                 new Request(target, own).send();
             }
         }
@@ -270,18 +269,18 @@ final class BusyServiceRun {
         }
 
         private final class Request {
-            private final Target target;
             private final Server server;
             private final Dice own;
-            private final @Nullable Call<Target> call;
-            private final long startNanos = process.nanoTime();
+            private final Call<?> call;
             private boolean hasEnded;
 
             Request(Target target, Dice own) {
-                this.target = target;
+
                 this.own = own;
                 server = Objects.requireNonNull(servers.get(target.host()));
-                call = policy == Policy.BALANCER ? balancer.start(target, process.nanoTime()) : null;
+                call = policy == Policy.BALANCER
+                        ? balancer.start(target, process.nanoTime())
+                        : roundRobin.start(server.program());
             }
 
             void send() {
@@ -311,14 +310,7 @@ final class BusyServiceRun {
             private void fail(ConnectionFailure failure) {
                 hasEnded = true;
                 failed++;
-                roundRobin.answers.failed(
-                        target,
-                        failure == ConnectionFailure.TLS ? Failure.HANDSHAKE : Failure.CONNECTION,
-                        process.nanoTime());
-                if (call != null) {
-                    call.end(failure, process.nanoTime());
-                    process.startChecks();
-                }
+                call.end(failure, process.nanoTime());
             }
 
             private void end(Outcome outcome) {
@@ -326,15 +318,10 @@ final class BusyServiceRun {
                     return;
                 }
                 hasEnded = true;
-                if (outcome == Outcome.SUCCESS) {
-                    roundRobin.answers.answered(target, 200, startNanos, process.nanoTime());
+                failed += outcome == Outcome.SUCCESS ? 0 : 1;
+                if (outcome == Outcome.ERROR) {
+                    call.end(ConnectionFailure.BROKEN, process.nanoTime());
                 } else {
-                    failed++;
-                }
-                if (outcome == Outcome.TIMEOUT) {
-                    roundRobin.answers.failed(target, Failure.TIMEOUT, process.nanoTime());
-                }
-                if (call != null) {
                     call.end(outcome, process.nanoTime());
                 }
             }

@@ -1,9 +1,10 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.calls.Dice;
-import io.gossipdiscovery.internal.catalog.ServiceAnswers.Failure;
-import io.gossipdiscovery.internal.catalog.ServiceAnswers.Unresponsive;
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.balancer.Unresponsive;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,6 +47,9 @@ final class CallingRun {
     /** How all calls to a faulty instance end. */
     final Map<Program, End> faults = new HashMap<>();
 
+    /** The instances that the caller has ever named as outliers. */
+    final Set<Target> everNamed = new HashSet<>();
+
     private final NodeProcess process;
 
     CallingRun(long seed, int count) {
@@ -56,8 +60,9 @@ final class CallingRun {
                 .toList();
         process = world.platform.startProvider("shop");
         caller = new RoundRobinCaller(process, Platform.ORDERS);
-        process.callers().add(caller);
+        process.answers.add(caller);
         process.every(1000, () -> everReported.addAll(caller.reported));
+        process.every(1000, () -> everNamed.addAll(caller.balancer().faults().keySet()));
         world.cluster.runFor(Duration.ofSeconds(20));
     }
 
@@ -87,18 +92,17 @@ final class CallingRun {
 
     private void call(End ifHealthy) {
         Program program = caller.choose().orElseThrow();
-        Target target = Target.of(program.instance);
+
         End end = faults.getOrDefault(program, ifHealthy);
         calls.add(new Call(now(), program, end));
-        long start = process.nanoTime();
-        caller.answers.started(target, start);
+        var call = caller.start(program);
         world.in(duration(end.seconds), () -> {
             switch (end.kind) {
-                case ANSWER -> caller.answers.answered(target, 200, start, process.nanoTime());
-                case PROXY_ERROR -> caller.answers.answered(target, 503, start, process.nanoTime());
-                case TIMEOUT -> caller.answers.failed(target, Failure.TIMEOUT, process.nanoTime());
-                case NO_CONNECTION -> caller.answers.failed(target, Failure.CONNECTION, process.nanoTime());
-                case NO_HANDSHAKE -> caller.answers.failed(target, Failure.HANDSHAKE, process.nanoTime());
+                case ANSWER -> call.end(Outcome.SUCCESS, process.nanoTime());
+                case PROXY_ERROR -> call.end(Outcome.UNAVAILABLE, process.nanoTime());
+                case TIMEOUT -> call.end(Outcome.TIMEOUT, process.nanoTime());
+                case NO_CONNECTION -> call.end(ConnectionFailure.REFUSED, process.nanoTime());
+                case NO_HANDSHAKE -> call.end(ConnectionFailure.TLS, process.nanoTime());
                 case UNREPORTED -> {}
             }
         });

@@ -2,9 +2,14 @@ package io.gossipdiscovery.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.catalog.AnswerTracker;
-import io.gossipdiscovery.internal.catalog.ServiceAnswers;
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.balancer.AnswerTracker;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.RoundRobin;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.client.ClientCatalog;
 import io.gossipdiscovery.internal.node.CatalogServer;
 import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
@@ -18,7 +23,7 @@ import io.gossipdiscovery.sim.runtime.SeedCount;
 import io.gossipdiscovery.sim.runtime.SimAddresses;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -108,9 +113,12 @@ class ClientTest {
         final NodeProcess seed;
         final ClientCatalog client;
 
-        private final AnswerTracker calls = new AnswerTracker(nanos -> {});
+        private final Balancer<Instance> balancer =
+                new Balancer<>(Target::of, any -> "", Rules.DEFAULT, new SplittableRandom(1)::nextDouble);
+        private final AnswerTracker calls =
+                new AnswerTracker(List.of(Caller.of(Platform.ORDERS, balancer)), nanos -> {});
         private final CatalogServer server;
-        private final AtomicInteger turn = new AtomicInteger();
+        private final RoundRobin turn = new RoundRobin(new SplittableRandom(2)::nextDouble);
 
         Run(long number, int instances) {
             world = new World(number);
@@ -142,21 +150,21 @@ class ClientTest {
         }
 
         void call(Duration time, Runnable check) {
-            ServiceAnswers answers = calls.of(Platform.ORDERS);
+
             for (long i = time.dividedBy(STEP); i > 0; i--) {
                 world.cluster.runFor(STEP);
                 check.run();
                 if (!listed().isEmpty()) {
                     long now = seed.nanoTime();
-                    Instance called = answers.choose(listed(), turn, Target::of, client.catalog(), now);
-                    answers.started(Target.of(called), now);
+                    Instance called = balancer.pick(listed(), turn, List.of(), now);
+                    Call<Instance> call = balancer.start(called, Call.Listener.NONE, now);
                     if (world.cluster
                             .node(SimAddresses.node(
                                     Address.of(
                                             called.host(), seed.self().address().port()),
                                     World.MACHINES))
                             .isRunning()) {
-                        answers.answered(Target.of(called), 200, now, now);
+                        call.end(Outcome.SUCCESS, now);
                     }
                 }
             }

@@ -96,7 +96,7 @@ class DefaultStaticStabilityTest {
                     .toList();
             process = world.platform.startProvider("shop");
             caller = new RoundRobinCaller(process, Platform.ORDERS);
-            process.callers().add(caller);
+            process.answers.add(caller);
             world.cluster.runFor(Duration.ofSeconds(45));
         }
 

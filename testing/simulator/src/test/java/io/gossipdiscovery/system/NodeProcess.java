@@ -1,16 +1,14 @@
 package io.gossipdiscovery.system;
 
-import io.gossipdiscovery.calls.internal.NamedBalancer;
 import io.gossipdiscovery.diagnostics.JoinStatus;
-import io.gossipdiscovery.internal.catalog.AnswerTracker;
-import io.gossipdiscovery.internal.catalog.Caller;
+import io.gossipdiscovery.internal.balancer.AnswerTracker;
+import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.join.JoinTracker;
 import io.gossipdiscovery.internal.node.CatalogDriver;
 import io.gossipdiscovery.internal.report.history.History;
-import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.internal.transport.seeds.SeedLookup;
 import io.gossipdiscovery.model.Instance;
@@ -42,10 +40,9 @@ final class NodeProcess implements CatalogDriver.Host {
     /** How many of the catalog's checks each host has accepted from this process. */
     final Map<String, Integer> acceptedChecks = new HashMap<>();
 
-    final AnswerTracker answers = new AnswerTracker(this::sweepIn);
-
     private final SimNode node;
     private final CatalogDriver driver = new CatalogDriver(this);
+    final AnswerTracker answers = new AnswerTracker(driver.callers(), this::sweepIn);
     private final List<Runnable> missed = new ArrayList<>();
     private final int[] firstSeeds;
 
@@ -62,7 +59,7 @@ final class NodeProcess implements CatalogDriver.Host {
         host = node.address().host();
         world.cluster.start(
                 index, world.hasStartTimes ? NodeId.of(node.address(), now(), 0).generation() : 0, instances);
-        driver.follow(answers);
+
         node.listen(driver);
         node.listen(new RunAfterChanges());
         driver.run(nanoTime());
@@ -154,7 +151,7 @@ final class NodeProcess implements CatalogDriver.Host {
     }
 
     /** Starts the port checks that are due. */
-    void startChecks() {
+    private void startChecks() {
         driver.requestRun();
         run();
     }
@@ -173,24 +170,14 @@ final class NodeProcess implements CatalogDriver.Host {
     @Override
     public void start(PortCheckScheduler.Check check) {
         String to = check.target().host();
-        if (check instanceof PortCheckScheduler.InstanceCheck it) {
-            probe(to, PortCheckScheduler.TIMEOUT, result -> {
-                if (result == Result.ACCEPTED) {
-                    acceptedChecks.merge(to, 1, Integer::sum);
-                }
-                driver.checked(it, result, nanoTime());
-                runSoon();
-            });
-        } else if (check instanceof PortCheckScheduler.BalancerCheck it) {
-            connect(to, TcpProbe.USUAL_TIMEOUT, result -> {
-                var wanted = (NamedBalancer.Check) it.request();
-                wanted.source()
-                        .balancer()
-                        .checked(wanted.request(), SimCaller.failureOf(result), it.startNanos(), nanoTime());
-                driver.checked(it, result == Result.ACCEPTED);
-                runSoon();
-            });
-        }
+
+        probe(to, PortCheckScheduler.TIMEOUT, result -> {
+            if (result == Result.ACCEPTED) {
+                acceptedChecks.merge(to, 1, Integer::sum);
+            }
+            driver.checked(check, result, nanoTime());
+            runSoon();
+        });
     }
 
     @Override

@@ -2,12 +2,13 @@ package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.calls.internal.LocalCalls;
 import io.gossipdiscovery.calls.internal.NamedBalancer;
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
-import io.gossipdiscovery.calls.internal.balancer.Call;
 import io.gossipdiscovery.calls.internal.balancer.CallWindow;
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.catalog.Selection;
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.report.history.History;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -291,17 +292,15 @@ final class Pod {
         final List<Attempt> log = new ArrayList<>();
         final List<Duration> running = new ArrayList<>();
         private final Application callee;
-        private final Balancer<Target> balancer =
-                new Balancer<>(it -> it, world.random.split()::nextDouble, Balancer.DEFAULT_EJECTION_TIME, true);
+        private final PriorityBalancer<Target> balancer =
+                new PriorityBalancer<>(it -> it, world.random.split()::nextDouble, Rules.WITH_STATUSES);
         private @Nullable Selection selection;
         private boolean usesFallback;
 
         Client(Application callee) {
             this.callee = callee;
             attempts.put(callee.name, log);
-            process.callers()
-                    .add(new NamedBalancer(
-                            callee.name, balancer, (request, start, failure) -> true, () -> usesFallback));
+            process.callers().add(new NamedBalancer(callee.name, balancer, () -> usesFallback));
         }
 
         void call(Dependency dependency, List<Target> tried, Reply reply) {
@@ -328,9 +327,7 @@ final class Pod {
                     usesFallback = false;
                     running.remove(start);
                     log.add(new Attempt(start, world.now(), cause, false, false));
-                    if (process.isRunning()) {
-                        process.startChecks();
-                    }
+
                     if (tried.isEmpty()) {
                         call(dependency, List.of(target), reply);
                     } else {

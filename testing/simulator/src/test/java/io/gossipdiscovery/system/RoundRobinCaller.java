@@ -1,18 +1,19 @@
 package io.gossipdiscovery.system;
 
-import io.gossipdiscovery.internal.catalog.Caller;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.RoundRobin;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.balancer.Unresponsive;
 import io.gossipdiscovery.internal.catalog.Router;
-import io.gossipdiscovery.internal.catalog.ServiceAnswers;
-import io.gossipdiscovery.internal.catalog.ServiceAnswers.Failure;
-import io.gossipdiscovery.internal.catalog.ServiceAnswers.Unresponsive;
-import io.gossipdiscovery.internal.catalog.Target;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
+import java.util.SplittableRandom;
 
 /** Calls one service as the starter does by default: by round robin over the instances that answer, and without a retry. */
 final class RoundRobinCaller implements Caller {
@@ -21,7 +22,7 @@ final class RoundRobinCaller implements Caller {
 
     private static final long REVIEW_MILLIS = 5000;
 
-    final ServiceAnswers answers;
+    private final Balancer<Program> balancer;
 
     /** The instances that the node would announce as unresponsive. */
     List<Unresponsive> reported = List.of();
@@ -29,14 +30,17 @@ final class RoundRobinCaller implements Caller {
     private final NodeProcess process;
     private final String service;
     private final Router router = Router.create().forListing();
-    private final Map<Target, Long> succeededNanos = new HashMap<>();
-    private @Nullable Long calledNanos;
-    private final AtomicInteger turn = new AtomicInteger(-1);
+
+    private final RoundRobin turn = new RoundRobin(new SplittableRandom(0)::nextDouble);
 
     RoundRobinCaller(NodeProcess process, String service) {
         this.process = process;
         this.service = service;
-        answers = process.answers.of(service);
+        balancer = new Balancer<>(
+                it -> Target.of(it.instance),
+                any -> "",
+                Rules.DEFAULT,
+                new SplittableRandom(process.index)::nextDouble);
         process.every(REVIEW_MILLIS, () -> reported = process.answers.review(process.catalog(), process.nanoTime()));
     }
 
@@ -49,34 +53,32 @@ final class RoundRobinCaller implements Caller {
 
     /** Chooses the program for the next call. */
     Optional<Program> choose() {
-        calledNanos = process.nanoTime();
+        balancer.markCalled(process.nanoTime());
         List<Program> listed = list();
         return listed.isEmpty()
                 ? Optional.empty()
-                : Optional.of(answers.choose(
-                        listed, turn, it -> Target.of(it.instance), process.catalog(), process.nanoTime()));
+                : Optional.of(balancer.pick(listed, turn, List.of(), process.nanoTime()));
     }
 
     /** Makes a call. Returns the program that has served it, or empty if the call has failed. */
     Optional<Program> call() {
         Optional<Program> chosen = choose();
         chosen.ifPresent(this::report);
-        Optional<Program> served = chosen.filter(it -> process.world.serves(process.host, it));
-        served.ifPresent(it -> succeededNanos.put(Target.of(it.instance), process.nanoTime()));
-        return served;
+        return chosen.filter(it -> process.world.serves(process.host, it));
+    }
+
+    Call<Program> start(Program called) {
+        return balancer.start(called, Call.Listener.NONE, process.nanoTime());
     }
 
     private void report(Program called) {
-        Target target = Target.of(called.instance);
-        answers.started(target, process.nanoTime());
+        Call<Program> call = start(called);
         switch (process.world.connect(process.host, called.host())) {
             case ACCEPTED ->
-                answers.answered(
-                        target,
-                        process.world.serves(process.host, called) ? 200 : 500,
-                        process.nanoTime(),
+                call.end(
+                        process.world.serves(process.host, called) ? Outcome.SUCCESS : Outcome.ERROR,
                         process.nanoTime());
-            case REFUSED -> answers.failed(target, Failure.CONNECTION, process.nanoTime());
+            case REFUSED -> call.end(ConnectionFailure.REFUSED, process.nanoTime());
             default -> {} // the call waits
         }
     }
@@ -87,12 +89,7 @@ final class RoundRobinCaller implements Caller {
     }
 
     @Override
-    public boolean isActive(long nowNanos) {
-        return calledNanos != null && nowNanos - calledNanos < ACTIVE.toNanos();
-    }
-
-    @Override
-    public boolean hasSucceededSince(Target target, long nanos) {
-        return succeededNanos.getOrDefault(target, Long.MIN_VALUE) >= nanos;
+    public Balancer<?> balancer() {
+        return balancer;
     }
 }

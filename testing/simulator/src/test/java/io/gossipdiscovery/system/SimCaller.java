@@ -2,15 +2,16 @@ package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.calls.internal.LocalCalls;
 import io.gossipdiscovery.calls.internal.NamedBalancer;
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
-import io.gossipdiscovery.calls.internal.balancer.Call;
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.calls.internal.metrics.CallReport;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.catalog.Target;
-import io.gossipdiscovery.internal.report.calls.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.report.problems.ProblemTracker;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import java.time.Duration;
@@ -34,7 +35,7 @@ final class SimCaller {
 
     private final World world;
     private final ProblemTracker tracker;
-    private final Map<String, Balancer<CatalogEntry>> balancers = new LinkedHashMap<>();
+    private final Map<String, PriorityBalancer<CatalogEntry>> balancers = new LinkedHashMap<>();
     private final Map<String, Selection> selections = new LinkedHashMap<>();
 
     SimCaller(NodeProcess process, List<String> services) {
@@ -42,11 +43,8 @@ final class SimCaller {
         world = process.world;
         tracker = new ProblemTracker(process.callers());
         for (String service : services) {
-            Balancer<CatalogEntry> balancer = new Balancer<>(
-                    it -> Target.of(it.instance()),
-                    world.random.split()::nextDouble,
-                    Balancer.DEFAULT_EJECTION_TIME,
-                    true);
+            PriorityBalancer<CatalogEntry> balancer = new PriorityBalancer<>(
+                    it -> Target.of(it.instance()), world.random.split()::nextDouble, Rules.WITH_STATUSES);
             balancers.put(service, balancer);
             process.callers().add(new NamedBalancer(service, balancer));
         }
@@ -74,7 +72,7 @@ final class SimCaller {
 
     /** Makes a call. Returns the program whose port has accepted it, or empty if none has. */
     Optional<Program> call(String service) {
-        Balancer<CatalogEntry> balancer = Objects.requireNonNull(balancers.get(service));
+        PriorityBalancer<CatalogEntry> balancer = Objects.requireNonNull(balancers.get(service));
         Selection selection = select(service);
         if (selections.put(service, selection) != selection) {
             balancer.update(selection.candidates(), process.nanoTime());
@@ -84,7 +82,7 @@ final class SimCaller {
         return reached.isPresent() || tried.isEmpty() ? reached : attempt(service, balancer, tried);
     }
 
-    private Optional<Program> attempt(String service, Balancer<CatalogEntry> balancer, List<Target> tried) {
+    private Optional<Program> attempt(String service, PriorityBalancer<CatalogEntry> balancer, List<Target> tried) {
         long now = process.nanoTime();
         Deque<Long> times = attempts.computeIfAbsent(service, any -> new ArrayDeque<>());
         times.removeIf(it -> now - it > Duration.ofMinutes(1).toNanos());
@@ -99,9 +97,7 @@ final class SimCaller {
         Optional<ConnectionFailure> failure = failureOf(world.connect(process.host, program.host()));
         tried.add(Target.of(program.instance));
         failure.ifPresentOrElse(it -> call.end(it, now), () -> call.end(outcomeOf(program), now));
-        if (failure.isPresent()) {
-            process.startChecks();
-        }
+
         return Optional.of(program).filter(any -> failure.isEmpty());
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.gossipdiscovery.calls.Dice;
-import io.gossipdiscovery.internal.catalog.ServiceAnswers.Failure;
+import io.gossipdiscovery.internal.balancer.Unresponsive.Failure;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.sim.network.LinkQuality;
 import io.gossipdiscovery.sim.runtime.RandomSeeds;
@@ -62,7 +62,7 @@ class UnresponsiveInstanceTest {
 
         assertThat(share(Stream.concat(early.stream(), late.stream()).toList(), faulty))
                 .as("%s", fault)
-                .isLessThanOrEqualTo(0.015);
+                .isLessThanOrEqualTo(0.005);
         assertThat(run.caller.list()).hasSize(3);
         assertThat(run.caller.reported).singleElement().satisfies(it -> {
             assertThat(it.entry().instance()).isEqualTo(faulty.instance);
@@ -94,6 +94,7 @@ class UnresponsiveInstanceTest {
             assertThat(share(calls, run.program(i))).isCloseTo(1.0 / instances, within(0.05));
         }
         assertThat(run.everReported).isEmpty();
+        assertThat(run.everNamed).isEmpty();
     }
 
     /** Mixes some kinds of requests, at random or in a fixed order, which round robin may always send to one instance. */

@@ -1,12 +1,12 @@
 package io.gossipdiscovery.calls.internal;
 
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
 import io.gossipdiscovery.calls.internal.balancer.CallWindow;
 import io.gossipdiscovery.calls.internal.metrics.CallReport;
 import io.gossipdiscovery.calls.internal.metrics.CallReport.Callee;
 import io.gossipdiscovery.calls.internal.metrics.CallReport.Fault;
 import io.gossipdiscovery.calls.internal.metrics.ServedRequests;
-import io.gossipdiscovery.internal.catalog.Caller;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.swim.message.Codec;
 import java.nio.BufferOverflowException;
@@ -69,7 +69,7 @@ public final class LocalCalls {
     /** Keeps the calls of a load balancer that the node no longer has. */
     public synchronized void keep(NamedBalancer gone, long nowNanos) {
         Comparator<CallWindow> byIdleTime = Comparator.comparingLong(it -> it.idleMillis(nowNanos));
-        closed.merge(gone.service(), gone.balancer().window(), BinaryOperator.minBy(byIdleTime));
+        closed.merge(gone.service(), gone.window(), BinaryOperator.minBy(byIdleTime));
         if (closed.size() > CallReport.MAX_SERVICES) {
             closed.values().remove(Collections.max(closed.values(), byIdleTime));
         }
@@ -92,7 +92,7 @@ public final class LocalCalls {
                 new Callee(service, it.series(phase, nowNanos), it.idleMillis(nowNanos), it.latestError());
         List<Callee> all = new ArrayList<>();
         for (NamedBalancer it : NamedBalancer.among(callers)) {
-            all.add(withRouting(counted.apply(it.service(), it.balancer().window()), it, nowNanos));
+            all.add(withRouting(counted.apply(it.service(), it.window()), it, nowNanos));
         }
         closed.forEach((service, it) -> all.add(counted.apply(service, it)));
         all.removeIf(it -> it.idleMillis() == Long.MAX_VALUE);
@@ -131,13 +131,13 @@ public final class LocalCalls {
     }
 
     private Callee withRouting(Callee calls, NamedBalancer named, long nowNanos) {
-        Balancer<?> balancer = named.balancer();
+
         boolean lacksFallback = unreachableFallbacks.contains(named.service());
         // A balancer learns only from calls, so an idle one may not know that a fault has ended.
-        if (!balancer.window().isInUse(nowNanos)) {
+        if (!named.window().isInUse(nowNanos)) {
             return calls.withRouting(false, List.of(), lacksFallback);
         }
-        return calls.withRouting(named.hasFallenBack(), faults(balancer), lacksFallback);
+        return calls.withRouting(named.hasFallenBack(), faults(named.balancer()), lacksFallback);
     }
 
     private static List<Fault> faults(Balancer<?> balancer) {

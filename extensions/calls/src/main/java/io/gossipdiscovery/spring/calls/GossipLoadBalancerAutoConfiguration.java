@@ -3,7 +3,6 @@ package io.gossipdiscovery.spring.calls;
 import io.gossipdiscovery.spring.autoconfigure.ConditionalOnGossipDiscoveryEnabled;
 import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.BalancerMeters;
-import io.gossipdiscovery.spring.calls.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.FallbackCheck;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
@@ -15,7 +14,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfiguration;
@@ -42,12 +40,6 @@ public final class GossipLoadBalancerAutoConfiguration {
     @ConditionalOnMissingBean
     ServiceBalancers gossipServiceBalancers(ApplicationRouting routing) {
         return new ServiceBalancers(routing);
-    }
-
-    @Bean("gossip.connectionCheck")
-    @ConditionalOnMissingBean
-    ConnectionCheck gossipConnectionCheck(ObjectProvider<SslBundles> bundles) {
-        return new ConnectionCheck(bundles.getIfUnique());
     }
 
     @Bean("gossip.fallbackCheck")

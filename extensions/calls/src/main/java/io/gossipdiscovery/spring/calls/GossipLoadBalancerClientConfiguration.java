@@ -1,13 +1,11 @@
 package io.gossipdiscovery.spring.calls;
 
+import io.gossipdiscovery.spring.calls.internal.loadbalancer.BalancedService;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.BalancerMeters;
-import io.gossipdiscovery.spring.calls.internal.loadbalancer.BalancerNodeAdapter;
-import io.gossipdiscovery.spring.calls.internal.loadbalancer.CallReporter;
-import io.gossipdiscovery.spring.calls.internal.loadbalancer.ConnectionCheck;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.FallbackCheck;
-import io.gossipdiscovery.spring.calls.internal.loadbalancer.LoadBalancerPostProcessor;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.ServiceBalancer;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.ServiceBalancers;
+import io.gossipdiscovery.spring.calls.internal.loadbalancer.SupplierChains;
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
 import io.gossipdiscovery.spring.internal.loadbalancer.OnServiceNameCondition;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
@@ -36,11 +34,6 @@ import org.springframework.core.env.Environment;
 @Conditional(OnServiceNameCondition.class)
 public final class GossipLoadBalancerClientConfiguration {
 
-    @Bean("gossip.loadBalancerPostProcessor")
-    static LoadBalancerPostProcessor gossipLoadBalancerPostProcessor(ConfigurableApplicationContext context) {
-        return new LoadBalancerPostProcessor(context);
-    }
-
     @Bean("gossip.serviceBalancer")
     ServiceBalancer gossipServiceBalancer(
             Environment environment,
@@ -53,10 +46,13 @@ public final class GossipLoadBalancerClientConfiguration {
                 node);
     }
 
-    @Bean("gossip.callReporter")
-    CallReporter gossipCallReporter(
-            NodeLifecycle node, ServiceBalancer balancer, ConnectionCheck check, FallbackCheck fallbackCheck) {
-        return new CallReporter(balancer, new BalancerNodeAdapter(node, balancer, check), fallbackCheck);
+    @Bean("gossip.balancedService")
+    BalancedService gossipBalancedService(
+            NodeLifecycle node,
+            ServiceBalancer balancer,
+            FallbackCheck fallbackCheck,
+            ConfigurableApplicationContext context) {
+        return new BalancedService(node, balancer, new SupplierChains(balancer, context), fallbackCheck);
     }
 
     /** Registers the meters of the load-balanced service. */

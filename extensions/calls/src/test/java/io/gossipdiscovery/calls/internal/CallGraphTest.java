@@ -3,8 +3,9 @@ package io.gossipdiscovery.calls.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.CallsModule;
 import io.gossipdiscovery.internal.node.Node;
@@ -42,7 +43,8 @@ class CallGraphTest {
         Node job = startWithModule();
         awaitLabels(2);
         NodeCalls.of(job).local().setApplication("job");
-        Balancer<String> balancer = new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
+        PriorityBalancer<String> balancer = new PriorityBalancer<>(
+                host -> new Target(host, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO));
         for (int age = 29; age >= 0; age--) {
             balancer.foundNoInstance(System.nanoTime() - TimeUnit.SECONDS.toNanos(age));
         }

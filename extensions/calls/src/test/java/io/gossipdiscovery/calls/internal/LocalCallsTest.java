@@ -3,25 +3,25 @@ package io.gossipdiscovery.calls.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
 import io.gossipdiscovery.calls.internal.balancer.CallCounts;
 import io.gossipdiscovery.calls.internal.balancer.CallSeries;
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.calls.internal.metrics.CallReport;
 import io.gossipdiscovery.calls.internal.metrics.CallReport.Callee;
 import io.gossipdiscovery.calls.internal.metrics.CallReport.Fault;
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.InstanceFault;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.common.TextSanitizer;
-import io.gossipdiscovery.internal.report.calls.ConnectionFailure;
-import io.gossipdiscovery.internal.report.calls.InstanceFault;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -63,8 +63,8 @@ class LocalCallsTest {
 
     @Test
     void errorsAreAFailureButStatus404IsNot() {
-        Balancer<String> stock = add("stock", "a");
-        Balancer<String> cart = add("cart", "b");
+        PriorityBalancer<String> stock = add("stock", "a");
+        PriorityBalancer<String> cart = add("cart", "b");
         for (int i = 0; i < 20; i++) {
             call(cart, "b", Outcome.CLIENT_ERROR, 1);
             call(stock, "a", Outcome.ERROR, 1);
@@ -77,7 +77,7 @@ class LocalCallsTest {
 
     @Test
     void aShortTimeoutIsAnErrorButAnEarlyCancellationIsNot() {
-        Balancer<String> stock = add("stock", "a");
+        PriorityBalancer<String> stock = add("stock", "a");
         call(stock, "a", Outcome.SUCCESS, 10);
 
         stock.start("a", now).end(Outcome.CANCELLED, now + SECOND / 10);
@@ -87,12 +87,12 @@ class LocalCallsTest {
     }
 
     @Test
-    void anEjectionIsReportedOnceACheckHasConfirmedItAndWhileCallsGoOn() {
-        Balancer<String> stock = add("stock", "a", "b");
+    void anEjectionIsReportedOnceASecondFailureHasConfirmedItAndWhileCallsGoOn() {
+        PriorityBalancer<String> stock = add("stock", "a", "b");
         stock.start("a", now).end(ConnectionFailure.REFUSED, now);
         assertThat(report().services().get(0).faults()).isEmpty();
 
-        stock.checked(stock.wantedChecks().get(0), Optional.of(ConnectionFailure.REFUSED), ++now, now);
+        stock.start("a", ++now).end(ConnectionFailure.REFUSED, now);
         assertThat(report().services().get(0).faults()).containsExactly(new Fault("a", 80, InstanceFault.REFUSED));
 
         now += 30 * SECOND;
@@ -101,7 +101,7 @@ class LocalCallsTest {
 
     @Test
     void anOutlierIsReportedUntilItRecovers() {
-        Balancer<String> stock = add("stock", "a", "b");
+        PriorityBalancer<String> stock = add("stock", "a", "b");
         for (int i = 0; i < 100; i++) {
             call(stock, "a", i % 3 == 0 ? Outcome.SUCCESS : Outcome.ERROR, 1);
             call(stock, "b", Outcome.SUCCESS, 1);
@@ -115,7 +115,7 @@ class LocalCallsTest {
 
     @Test
     void aReportFitsIntoAResponseAndKeepsTheServicesWithErrors() {
-        List<Balancer<String>> all = IntStream.range(0, 70)
+        List<PriorityBalancer<String>> all = IntStream.range(0, 70)
                 .mapToObj(it -> add("%0128d".formatted(it), "a"))
                 .toList();
         for (int second = 0; second < CallSeries.SECONDS; second++, now += SECOND) {
@@ -168,9 +168,9 @@ class LocalCallsTest {
         }
     }
 
-    private Balancer<String> add(String service, String... hosts) {
-        Balancer<String> balancer =
-                new Balancer<>(host -> new Target(host, 80), () -> 0.5, Balancer.DEFAULT_EJECTION_TIME, true);
+    private PriorityBalancer<String> add(String service, String... hosts) {
+        PriorityBalancer<String> balancer =
+                new PriorityBalancer<>(host -> new Target(host, 80), () -> 0.5, Rules.WITH_STATUSES);
         balancer.update(
                 Stream.of(hosts).map(it -> Candidate.of(it, Priority.HEALTHY)).toList(), now);
         balancers.add(new NamedBalancer(service, balancer));
@@ -178,7 +178,7 @@ class LocalCallsTest {
     }
 
     /** Each call takes a second. */
-    private void call(Balancer<String> balancer, String host, Outcome outcome, int count) {
+    private void call(PriorityBalancer<String> balancer, String host, Outcome outcome, int count) {
         for (int i = 0; i < count; i++) {
             balancer.start(host, now).end(outcome, now += SECOND);
         }

@@ -1,7 +1,9 @@
 package io.gossipdiscovery.calls.internal;
 
-import io.gossipdiscovery.internal.catalog.Caller;
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 
 /** Calls a service as Spring's own load balancer does, without counting. */
 public record PlainCaller(String service, boolean isActive) implements Caller {
@@ -11,7 +13,7 @@ public record PlainCaller(String service, boolean isActive) implements Caller {
     }
 
     @Override
-    public boolean hasSucceededSince(Target target, long nanos) {
-        return false;
+    public Balancer<?> balancer() {
+        return new Balancer<Target>(it -> it, any -> "", Rules.DEFAULT, () -> 0.5);
     }
 }

@@ -6,9 +6,10 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.applications.Applications;
 import io.gossipdiscovery.calls.internal.NamedBalancer;
 import io.gossipdiscovery.calls.internal.NodeCalls;
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.time.Duration;
@@ -93,7 +94,7 @@ class CallMetersTest {
         ConfigurableApplicationContext shop = applications.start("shop", EXPOSED);
 
         for (int round = 1; round <= 2; round++) {
-            Balancer<String> balancer = newBalancer();
+            PriorityBalancer<String> balancer = newBalancer();
             var node = NodeCalls.of(shop.getBean(NodeLifecycle.class).discovery());
             var added = node.add(new NamedBalancer("stock", balancer));
             long now = System.nanoTime();
@@ -111,8 +112,9 @@ class CallMetersTest {
         }
     }
 
-    private static Balancer<String> newBalancer() {
-        return new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
+    private static PriorityBalancer<String> newBalancer() {
+        return new PriorityBalancer<>(
+                host -> new Target(host, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO));
     }
 
     static double calls(ConfigurableApplicationContext context, String service, String outcome) {

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.JsonPath;
 import io.gossipdiscovery.applications.Applications;
-import io.gossipdiscovery.spring.calls.internal.loadbalancer.CallReporter;
+import io.gossipdiscovery.spring.internal.loadbalancer.CallReporter;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.time.Duration;
 import java.util.Arrays;
@@ -61,6 +61,7 @@ class EjectionEndpointTest {
         ServiceInstance called =
                 shop.getBean(DiscoveryClient.class).getInstances("stock").get(0);
         call(called, new SSLException("stock has no TLS"));
+        call(called, new SSLException("stock has no TLS"));
 
         await().atMost(LIMIT).until(() -> get(shop, "gossip").contains("\"kind\":\"EJECTED\""));
         String json = get(shop, "gossip");
@@ -69,7 +70,6 @@ class EjectionEndpointTest {
                 .containsEntry("callable", true) // because there is no other one
                 .extractingByKey("ejection", MAP)
                 .containsOnlyKeys("since", "failures", "reason")
-                // The call and its first check. Further checks follow every second.
                 .hasEntrySatisfying("failures", it -> assertThat((int) it).isGreaterThanOrEqualTo(2))
                 .containsEntry("reason", "TLS");
         assertThat(JsonPath.<List<String>>read(json, "$.events[?(@.kind == 'EJECTED')].reason"))

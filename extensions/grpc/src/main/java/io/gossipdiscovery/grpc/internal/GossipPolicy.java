@@ -3,8 +3,9 @@ package io.gossipdiscovery.grpc.internal;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.calls.internal.NamedBalancer;
 import io.gossipdiscovery.calls.internal.NodeCalls;
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
 import io.gossipdiscovery.model.Subscription;
@@ -29,23 +30,23 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gRPC load balancing policy that lets a {@link Balancer} choose the server for each call.
+ * The gRPC load balancing policy that lets a {@link PriorityBalancer} choose the server for each call.
  *
  * <p>gRPC still manages the connections: each server has its own {@code round_robin} child policy,
  * which connects, reconnects and checks health as usual. Only servers that are ready are passed to
- * the {@link Balancer}. Everything except picking runs in the channel's synchronization context,
+ * the {@link PriorityBalancer}. Everything except picking runs in the channel's synchronization context,
  * which guards the fields.
  */
 final class GossipPolicy extends LoadBalancer {
     private final Helper helper;
     private final LongSupplier nanoClock;
-    private final Balancer<Server> unaryCalls;
+    private final PriorityBalancer<Server> unaryCalls;
 
     /**
      * Balances streaming calls separately from unary calls, because the duration of a stream says
      * nothing about a server's speed.
      */
-    private final Balancer<Server> streams;
+    private final PriorityBalancer<Server> streams;
 
     private Map<EquivalentAddressGroup, Server> servers = Map.of();
     private List<Candidate<Server>> candidates = List.of();
@@ -59,12 +60,14 @@ final class GossipPolicy extends LoadBalancer {
     GossipPolicy(Helper helper, LongSupplier nanoClock, DoubleSupplier random) {
         this.helper = helper;
         this.nanoClock = nanoClock;
-        unaryCalls = newBalancer(random);
-        streams = newBalancer(random);
-    }
-
-    private static Balancer<Server> newBalancer(DoubleSupplier random) {
-        return new Balancer<>(server -> server.target, random, Duration.ZERO, true);
+        InstanceSource source = helper.getNameResolverArgs().getArg(InstanceSource.KEY);
+        boolean avoidsUnresponsive = source == null
+                || !(source.node().orElse(null) instanceof Node node)
+                || node.callers().avoidsUnresponsive();
+        // gRPC manages the connections, so no call fails to connect.
+        Rules rules = new Rules(true, true, avoidsUnresponsive, Duration.ZERO);
+        unaryCalls = new PriorityBalancer<>(Server::instance, random, rules);
+        streams = new PriorityBalancer<>(Server::instance, random, rules);
     }
 
     @Override
@@ -153,8 +156,7 @@ final class GossipPolicy extends LoadBalancer {
             failCalls(candidates.get(0).instance().picker, false);
         } else if (best != null && ready.stream().anyMatch(it -> it.priority() == best.priority())) {
             helper.updateBalancingState(
-                    ConnectivityState.READY,
-                    new GossipSubchannelPicker(unaryCalls, streams, service(), watchedBy, nanoClock));
+                    ConnectivityState.READY, new GossipSubchannelPicker(unaryCalls, streams, service(), nanoClock));
         } else {
             helper.updateBalancingState(ConnectivityState.CONNECTING, new FixedResultPicker(PickResult.withNoResult()));
         }

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
-import io.gossipdiscovery.internal.catalog.PortCheckScheduler.InstanceCheck;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Address;
@@ -404,7 +403,7 @@ class InstanceListMergerTest {
         CatalogKeeper keeper = new CatalogKeeper();
         keeper.update(alive, 0);
         keeper.update(members, 0).select("stock"); // a suspect is checked only after a lookup
-        keeper.advance(SECOND).forEach(it -> keeper.checked((InstanceCheck) it, port, SECOND));
+        keeper.advance(SECOND).forEach(it -> keeper.checked(it, port, SECOND));
         keeper.advance(SECOND);
         return keeper.catalog();
     }

@@ -61,11 +61,7 @@ public final class MemoryNetwork {
 
         @Override
         public void probe(PortCheckScheduler.Check check, PortProbe.Threads threads, PortProbe.Listener listener) {
-            if (check instanceof PortCheckScheduler.InstanceCheck it) {
-                listener.ended(resultAt(it.node().address()), null);
-            } else {
-                Network.super.probe(check, threads, listener); // calls use real sockets
-            }
+            listener.ended(resultAt(check.node().address()));
         }
 
         @Override

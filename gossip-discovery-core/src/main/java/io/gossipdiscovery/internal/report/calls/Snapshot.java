@@ -1,6 +1,8 @@
 package io.gossipdiscovery.internal.report.calls;
 
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.balancer.CallStatistics;
+import io.gossipdiscovery.internal.balancer.Ejection;
+import io.gossipdiscovery.internal.balancer.Target;
 import java.util.Map;
 import java.util.Set;
 
@@ -9,7 +11,7 @@ import java.util.Set;
  * Immutable.
  *
  * @param called the instances of the priority levels that get calls
- * @param ejections the instances for which a check has confirmed that they cannot be reached
+ * @param ejections the instances to which several connections in a row have failed
  * @param statistics the recent calls to each instance; empty if there was none for five minutes
  */
 public record Snapshot(Set<Target> called, Map<Target, Ejection> ejections, Map<Target, CallStatistics> statistics) {}

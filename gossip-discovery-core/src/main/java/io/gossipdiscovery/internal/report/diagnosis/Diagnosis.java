@@ -1,6 +1,7 @@
 package io.gossipdiscovery.internal.report.diagnosis;
 
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.balancer.InstanceFault;
 import io.gossipdiscovery.internal.report.calls.CallGraph;
 import io.gossipdiscovery.internal.report.calls.CallGraph.Chart;
 import io.gossipdiscovery.internal.report.calls.CallGraph.Edge;
@@ -12,7 +13,6 @@ import io.gossipdiscovery.internal.report.calls.CallGraph.ServedMetrics;
 import io.gossipdiscovery.internal.report.calls.CallGraph.ServiceMetrics;
 import io.gossipdiscovery.internal.report.calls.CallGraph.Source;
 import io.gossipdiscovery.internal.report.calls.CallGraph.UncountedEdge;
-import io.gossipdiscovery.internal.report.calls.InstanceFault;
 import io.gossipdiscovery.internal.swim.message.Codec;
 import io.gossipdiscovery.model.ProblemKind;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.gossipdiscovery.internal.report.problems;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.catalog.Caller;
+import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.model.Member;

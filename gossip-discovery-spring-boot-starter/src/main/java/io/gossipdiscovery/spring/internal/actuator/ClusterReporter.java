@@ -43,11 +43,7 @@ public final class ClusterReporter {
             Optional<Balancers> balancers) {
         this.node = node;
         this.registry = registry;
-        decisions = running -> new RoutingDecisions(
-                running.catalog(),
-                routing.router(),
-                balancers,
-                running.callers().missingServices());
+        decisions = running -> new RoutingDecisions(running.catalog(), routing.router(), balancers, running.callers());
     }
 
     /** Describes the cluster. The parameters are those of the endpoint's operation. */

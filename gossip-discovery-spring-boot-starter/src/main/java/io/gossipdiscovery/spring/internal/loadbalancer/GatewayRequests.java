@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.RequestDataContext;
+import org.springframework.http.HttpHeaders;
 
 /** Recognizes the requests of Spring Cloud Gateway. */
 public final class GatewayRequests {
@@ -18,7 +19,34 @@ public final class GatewayRequests {
             "org.springframework.cloud.gateway.support.ServerWebExchangeUtils.gatewayRequestUrl",
             "GatewayServerMvc.gatewayRequestUrl");
 
+    /** The attribute in which the WebFlux gateway stores the instance's response. */
+    private static final String RESPONSE =
+            "org.springframework.cloud.gateway.support.ServerWebExchangeUtils.gatewayClientResponse";
+
+    /** The WebMVC gateway stores the body of that response in a map, which all copies of a request share. */
+    private static final String MVC_SHARED = "GatewayServerMvc.gatewayAttributes";
+
+    private static final String MVC_RESPONSE = "GatewayServerMvc.cachedClientResponseBody";
+
     private GatewayRequests() {}
+
+    /** Returns whether a filter of a gateway has answered a request after the load balancer had chosen an instance. */
+    static boolean isAnsweredByGateway(@Nullable Request<?> request) {
+        RequestData data = dataOf(request);
+        if (data == null || urlOf(request) == null) {
+            return false;
+        }
+        Map<String, Object> attributes = data.getAttributes();
+        return attributes.get(MVC_SHARED) instanceof Map<?, ?> shared
+                ? !shared.containsKey(MVC_RESPONSE)
+                : !attributes.containsKey(RESPONSE);
+    }
+
+    static boolean isWebSocket(Request<?> request) {
+        RequestData data = dataOf(request);
+        HttpHeaders headers = data == null ? null : data.getHeaders();
+        return headers != null && "websocket".equalsIgnoreCase(headers.getUpgrade());
+    }
 
     /** Returns the URL that a gateway calls, or null if the request is not a gateway's. */
     public static @Nullable URI urlOf(@Nullable Request<?> request) {

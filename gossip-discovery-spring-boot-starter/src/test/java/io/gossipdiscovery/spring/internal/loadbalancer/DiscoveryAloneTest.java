@@ -9,7 +9,8 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.applications.Applications;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.node.NodeDiagnostics;
@@ -36,7 +37,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
-import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.client.RestClient;
 
@@ -72,7 +72,7 @@ class DiscoveryAloneTest {
     @Test
     void onlyASuccessfulCallIsASignOfLife() {
         ConfigurableApplicationContext shop = applications.start("shop");
-        CalledService called = shop.getBean(LoadBalancerClientFactory.class).getInstance("shop", CalledService.class);
+
         Target address = new Target("127.0.0.1", Applications.port(shop));
         long start = System.nanoTime();
 
@@ -83,6 +83,13 @@ class DiscoveryAloneTest {
                         .uri("http://shop/missing")
                         .retrieve()
                         .toBodilessEntity());
+        Balancer<?> called = shop.getBean(NodeLifecycle.class)
+                .discovery()
+                .callers()
+                .answers()
+                .of("shop")
+                .findAny()
+                .orElseThrow();
         assertThat(called.isActive(start)).isTrue();
         assertThat(called.hasSucceededSince(address, start)).isFalse();
 

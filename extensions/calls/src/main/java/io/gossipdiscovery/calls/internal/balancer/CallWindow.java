@@ -2,6 +2,7 @@ package io.gossipdiscovery.calls.internal.balancer;
 
 import io.gossipdiscovery.calls.internal.balancer.CallCounts.Counter;
 import io.gossipdiscovery.calls.internal.balancer.CallSeries.Bucket;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -97,7 +98,7 @@ public final class CallWindow {
 
     /** Counts a request that this process has answered with an HTTP status. */
     public synchronized void addServed(int status, long nowNanos) {
-        add(Outcome.ofHttpStatus(status), nowNanos);
+        add(status >= 500 ? Outcome.ERROR : Outcome.ofHttpStatus(status), nowNanos);
         seconds.getFirst().add(Counter.NOT_FOUND, status == 404 ? 1 : 0);
     }
 
@@ -128,7 +129,7 @@ public final class CallWindow {
     }
 
     private Period current(long nowNanos) {
-        markInUse(nowNanos);
+        usedNanos = nowNanos;
         Period step = newest(steps, CallSeries.STEP_SECONDS, null, nowNanos);
         return newest(seconds, 1, step, nowNanos);
     }
@@ -194,10 +195,6 @@ public final class CallWindow {
     /** Returns how the latest failed call has ended. */
     public Symptom latestError() {
         return latestError;
-    }
-
-    void markInUse(long nowNanos) {
-        usedNanos = nowNanos;
     }
 
     /** Returns the time since a call last began or ended, or {@code Long.MAX_VALUE} if none has. */

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.calls.internal.balancer;
 
-/** Selects which of its instances a {@link Balancer} lists. */
+/** Selects which of its instances a {@link PriorityBalancer} lists. */
 public enum CandidateSubset {
     /**
      * The highest-priority instances to which the caller can connect. If none is left, the next priority takes their

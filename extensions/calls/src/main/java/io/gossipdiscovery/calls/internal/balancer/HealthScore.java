@@ -1,11 +1,13 @@
 package io.gossipdiscovery.calls.internal.balancer;
 
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Rates the health of an instance from 0 to 1. If the preferred instances have low scores, calls
  * move to instances of lower priority, or to the fallback. The score is an absolute
- * measure, whereas {@link OutlierDetector} compares an instance with the service's other instances.
+ * measure, whereas the core's balancer compares an instance with the service's other instances.
  * Not thread-safe.
  *
  * <p>The score drops to 0 if most calls fail. It recovers gradually (slow start), so that a cold
@@ -84,8 +86,21 @@ final class HealthScore {
         return failureRate >= RECOVERED_RATE || unservedRate > MAX_EXTRA_UNSERVED_RATE;
     }
 
-    void addAnswer(boolean isUnserved) {
-        unservedRate += ((isUnserved ? 1 : 0) - unservedRate) / WINDOW;
+    /** Updates the rates with a call. */
+    void add(Call.End end, long nowNanos) {
+        Outcome outcome = end.outcome();
+        boolean isAnswer = end.failure() == null && !outcome.isUnanswered();
+        if (end.wasEjected()) {
+            // The ejection has kept the calls away, so the failed trials need not lower the score too.
+            if (isAnswer) {
+                restart(nowNanos);
+            }
+        } else if (outcome != Outcome.ABANDONED) {
+            addFaults(end.faultsInARow(), nowNanos);
+        }
+        if (isAnswer && !outcome.isFault()) {
+            unservedRate += ((outcome.isUnserved() ? 1 : 0) - unservedRate) / WINDOW;
+        }
     }
 
     double failureRate() {
@@ -97,11 +112,11 @@ final class HealthScore {
      * this instance's service, a single failure marks the instance as failing. This lets calls fail
      * over from a large service without waiting for each of its instances to fail several times.
      *
-     * @param faultsInARow the number of consecutive failed calls to instances with the {@linkplain
-     *     SiblingBaseline same API version}, including this call, or 0 if this call did
+     * @param faultsInARow the number of consecutive failed calls to instances with the same API
+     *     version, including this call, or 0 if this call did
      *     not fail
      */
-    void add(long faultsInARow, long nowNanos) {
+    private void addFaults(long faultsInARow, long nowNanos) {
         failureRate += ((faultsInARow > 0 ? 1 : 0) - failureRate) / WINDOW;
         double rateOfSeries = faultsInARow > 1 ? 1 - Math.pow(1 - 1 / WINDOW, faultsInARow) : 0;
         if (rateOfSeries > FAILING_RATE) {

@@ -1,13 +1,11 @@
 package io.gossipdiscovery.calls.internal.balancer;
 
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.PriorityOrder;
-import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -15,10 +13,11 @@ import java.util.function.ToDoubleFunction;
  * order of preference within a priority).
  */
 final class PriorityLevel<T> {
-    /** An instance together with its call statistics. */
-    record Member<T>(Candidate<T> candidate, TrackedInstance record) {}
+    /** An instance together with its health. */
+    record Member<T>(Candidate<T> candidate, RankedInstance record) {}
 
     final List<Member<T>> members;
+    final List<T> instances;
 
     /**
      * The two sublevels of this priority level. The first has the instances in the caller's
@@ -33,12 +32,10 @@ final class PriorityLevel<T> {
      */
     final boolean isZone;
 
-    private final Map<TrackedInstance, Integer> weights = new HashMap<>();
-
     private PriorityLevel(List<Member<T>> members, boolean isZone) {
         this.members = members;
         this.isZone = isZone;
-        members.forEach(it -> weights.merge(it.record, 1, Integer::sum));
+        instances = members.stream().map(it -> it.candidate.instance()).toList();
         List<Member<T>> near =
                 members.stream().filter(it -> it.candidate.isInZone()).toList();
         if (near.isEmpty() || near.size() == members.size()) {
@@ -58,11 +55,6 @@ final class PriorityLevel<T> {
         return PriorityOrder.split(members, Member::candidate)
                 .map(it -> new PriorityLevel<>(it, false))
                 .toList();
-    }
-
-    /** Returns the weight of an instance, which is the number of times that it occurs in this level. */
-    double weightOf(TrackedInstance record) {
-        return weights.getOrDefault(record, 0);
     }
 
     Priority priority() {

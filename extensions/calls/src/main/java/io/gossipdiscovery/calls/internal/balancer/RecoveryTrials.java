@@ -1,6 +1,7 @@
 package io.gossipdiscovery.calls.internal.balancer;
 
 import io.gossipdiscovery.calls.internal.balancer.PriorityLevel.Member;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -41,7 +42,7 @@ final class RecoveryTrials {
      * The instance that received the latest trial call, which is preferred for the next one. Null
      * if that call failed.
      */
-    private @Nullable TrackedInstance latest;
+    private @Nullable RankedInstance latest;
 
     private boolean isRunning;
 
@@ -97,7 +98,7 @@ final class RecoveryTrials {
         return chosen;
     }
 
-    void callEnded(TrackedInstance record, Outcome outcome) {
+    void callEnded(RankedInstance record, Outcome outcome) {
         if (isRunning && record == latest) {
             isRunning = false;
             boolean hasFailedBefore = record.health.failureRate() >= HealthScore.RECOVERED_RATE;

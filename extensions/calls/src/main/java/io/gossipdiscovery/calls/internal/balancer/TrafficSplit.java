@@ -1,9 +1,7 @@
 package io.gossipdiscovery.calls.internal.balancer;
 
 import io.gossipdiscovery.routing.Priority;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Splits the calls to a service among its priority levels, according to the {@link HealthScore} of
@@ -34,20 +32,6 @@ final class TrafficSplit {
             }
         }
         return shares;
-    }
-
-    /** Returns the expected fraction of the calls for each instance that gets any. */
-    static <T> Map<TrackedInstance, Double> byInstance(List<PriorityLevel<T>> levels, long nowNanos) {
-        Map<TrackedInstance, Double> all = new LinkedHashMap<>();
-        double[] shares = levels.isEmpty() ? new double[0] : of(levels, nowNanos);
-        for (int i = 0; i < shares.length; i++) {
-            PriorityLevel<T> level = substitute(levels, levels.get(i), nowNanos);
-            double each = shares[i] / level.members.size();
-            if (each > 0) {
-                level.members.forEach(it -> all.merge(it.record(), each, Double::sum));
-            }
-        }
-        return all;
     }
 
     private static void moveFailingShare(

@@ -1,10 +1,10 @@
 /**
- * Picks the instance for each call, and learns from its outcome. It is handed plain candidates and
- * knows no catalog. It does no I/O, and has no clock or thread.
+ * Adds priorities and statistics to the core's balancer. It is handed plain candidates and knows no catalog. It does no
+ * I/O, and has no clock or thread.
  *
- * <p>An adapter asks the {@code Balancer} to {@code pick} an instance, and reports the {@code start} and the
- * {@code end} of the call. {@code PriorityChooser} chooses the priority, {@code InstanceChooser} chooses within it,
- * and {@code Reporter} describes the result in a {@code Snapshot}.
+ * <p>An adapter asks the {@code PriorityBalancer} to {@code pick} an instance, and reports the {@code start} and the
+ * {@code end} of the call. {@code PriorityChooser} chooses the priority, and the core's balancer chooses within it.
+ * {@code CallWindow} counts the calls.
  */
 @NullMarked
 package io.gossipdiscovery.calls.internal.balancer;

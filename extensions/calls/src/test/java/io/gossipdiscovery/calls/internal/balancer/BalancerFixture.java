@@ -1,11 +1,11 @@
 package io.gossipdiscovery.calls.internal.balancer;
 
-import io.gossipdiscovery.calls.internal.NamedBalancer;
-import io.gossipdiscovery.internal.catalog.CatalogKeeper;
-import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
-import io.gossipdiscovery.internal.catalog.Target;
-import io.gossipdiscovery.internal.report.calls.CallStatistics;
-import io.gossipdiscovery.internal.report.calls.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.CallStatistics;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import java.time.Duration;
@@ -14,7 +14,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 
@@ -23,8 +22,7 @@ final class BalancerFixture {
     /** Each call takes this long, so there are 100 in a second. */
     static final Duration CALL_TIME = Duration.ofMillis(10);
 
-    private final CatalogKeeper node = new CatalogKeeper();
-    final Balancer<String> balancer;
+    final PriorityBalancer<String> balancer;
 
     /** Starts near the maximum, because {@code System.nanoTime()} may overflow. */
     long now = Long.MAX_VALUE - Duration.ofSeconds(3).toNanos();
@@ -33,12 +31,12 @@ final class BalancerFixture {
     private final Map<String, Duration> times = new HashMap<>();
 
     BalancerFixture() {
-        this(Balancer.DEFAULT_EJECTION_TIME, true);
+        this(Rules.DEFAULT.ejectionTime(), true);
     }
 
     BalancerFixture(Duration ejectionTime, boolean isAdaptive) {
-        balancer = new Balancer<>(BalancerFixture::target, new Random(1)::nextDouble, ejectionTime, isAdaptive);
-        node.callers().add(new NamedBalancer("stock", balancer));
+        balancer = new PriorityBalancer<>(
+                BalancerFixture::target, new Random(1)::nextDouble, new Rules(true, isAdaptive, true, ejectionTime));
     }
 
     static Target target(String host) {
@@ -123,22 +121,6 @@ final class BalancerFixture {
         Arrays.stream(hosts).forEach(host -> balancer.start(host, now).end(failure, now));
     }
 
-    /**
-     * Runs the checks that are due, in which only these hosts refuse. Returns the checked hosts.
-     */
-    synchronized List<String> check(String... refusing) {
-        List<String> checked = new ArrayList<>();
-        for (PortCheckScheduler.Check due : node.advance(now)) {
-            CheckRequest check = ((NamedBalancer.Check) ((PortCheckScheduler.BalancerCheck) due).request()).request();
-            String host = check.target().host();
-            boolean refuses = List.of(refusing).contains(host);
-            balancer.checked(check, refuses ? Optional.of(ConnectionFailure.REFUSED) : Optional.empty(), now, now);
-            node.checks().end(due, !refuses);
-            checked.add(host);
-        }
-        return checked;
-    }
-
     List<String> offer(CandidateSubset offer) {
         return balancer.offer(offer, now);
     }
@@ -150,7 +132,8 @@ final class BalancerFixture {
     /** Takes the events, and returns each as its kind and its host. */
     List<String> events() {
         List<String> events = new ArrayList<>();
-        balancer.takeEvents(it -> events.add(it.kind() + " " + it.target().host()));
+        balancer.engine()
+                .takeEvents(it -> events.add(it.kind() + " " + it.target().host()));
         return events;
     }
 }

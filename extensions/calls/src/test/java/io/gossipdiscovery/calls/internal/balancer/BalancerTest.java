@@ -2,14 +2,16 @@ package io.gossipdiscovery.calls.internal.balancer;
 
 import static io.gossipdiscovery.calls.internal.balancer.BalancerFixture.healthy;
 import static io.gossipdiscovery.calls.internal.balancer.BalancerFixture.standby;
-import static io.gossipdiscovery.calls.internal.balancer.Outcome.ERROR;
-import static io.gossipdiscovery.calls.internal.balancer.Outcome.SUCCESS;
-import static io.gossipdiscovery.internal.report.calls.ConnectionFailure.REFUSED;
+import static io.gossipdiscovery.internal.balancer.ConnectionFailure.REFUSED;
+import static io.gossipdiscovery.internal.balancer.Outcome.ERROR;
+import static io.gossipdiscovery.internal.balancer.Outcome.SUCCESS;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
@@ -87,8 +89,9 @@ class BalancerTest {
         "302, REDIRECT",
         "404, CLIENT_ERROR",
         "429, CLIENT_ERROR",
-        "502, ERROR",
-        "503, ERROR"
+        "500, ERROR",
+        "502, UNAVAILABLE",
+        "504, UNAVAILABLE"
     })
     void eachHttpStatusHasAnOutcome(int status, Outcome outcome) {
         assertThat(Outcome.ofHttpStatus(status)).isEqualTo(outcome);
@@ -106,7 +109,6 @@ class BalancerTest {
                     case 1 -> call.end(ERROR, stock.now);
                     default -> call.end(SUCCESS, stock.now);
                 }
-                stock.check();
             }
             return null;
         };

@@ -3,14 +3,17 @@ package io.gossipdiscovery.calls.internal.balancer;
 import static io.gossipdiscovery.calls.internal.balancer.BalancerFixture.healthy;
 import static io.gossipdiscovery.calls.internal.balancer.BalancerFixture.share;
 import static io.gossipdiscovery.calls.internal.balancer.BalancerFixture.target;
-import static io.gossipdiscovery.calls.internal.balancer.Outcome.ERROR;
-import static io.gossipdiscovery.calls.internal.balancer.Outcome.SUCCESS;
-import static io.gossipdiscovery.internal.report.calls.ConnectionFailure.REFUSED;
+import static io.gossipdiscovery.internal.balancer.ConnectionFailure.REFUSED;
+import static io.gossipdiscovery.internal.balancer.Outcome.ERROR;
+import static io.gossipdiscovery.internal.balancer.Outcome.SUCCESS;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -36,7 +39,9 @@ class InstanceChooserTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = "SUCCESS", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(
+            names = {"SUCCESS", "ABANDONED"},
+            mode = EnumSource.Mode.EXCLUDE)
     void anInstanceThatAnswersWorseThanItsSiblingsGetsFewCalls(Outcome outcome) {
         stock.call(100);
         stock.answer(outcome, "a");
@@ -62,13 +67,13 @@ class InstanceChooserTest {
     }
 
     @Test
-    void anInstanceWithAHangingCallIsSkippedForAtMostTenSeconds() {
+    void anInstanceWithAHangingCallIsSkippedUntilItAnswersATrial() {
         stock.call(30);
         stock.balancer.start("a", stock.now);
-        stock.pass(ofSeconds(1));
+        stock.pass(Duration.ofMillis(200));
         assertThat(stock.call(30)).doesNotContain("a");
 
-        stock.pass(ofSeconds(9));
+        stock.pass(ofSeconds(1));
 
         assertThat(stock.call(3)).contains("a");
         assertThat(stock.statistics("a").running()).isZero();
@@ -133,7 +138,7 @@ class InstanceChooserTest {
 
     @Test
     void strictRoundRobinIgnoresErrors() {
-        stock = new BalancerFixture(Balancer.DEFAULT_EJECTION_TIME, false);
+        stock = new BalancerFixture(Rules.DEFAULT.ejectionTime(), false);
         listThree();
         stock.answer(ERROR, "a");
 
@@ -143,12 +148,13 @@ class InstanceChooserTest {
     @Test
     void aNewProcessDoesNotInheritTheErrorsOrTheEjectionOfItsAddress() {
         stock.answer(ERROR, "a");
-        stock.call(100);
+        stock.callFor(ofSeconds(10));
         stock.failToConnect(REFUSED, "b");
         stock.answer(SUCCESS, "a");
 
         listThree();
-        assertThat(stock.call(6)).containsOnly("c");
+        assertThat(stock.balancer.engine().faults()).containsKey(target("a"));
+        assertThat(stock.call(6)).doesNotContain("b");
 
         stock.list(healthy("a").withProcess(2), healthy("b").withProcess(2), healthy("c"));
         assertThat(stock.call(3)).containsExactlyInAnyOrder("a", "b", "c");
@@ -156,12 +162,13 @@ class InstanceChooserTest {
 
     @Test
     void anInstanceThatIsNoLongerListedIsForgotten() {
+        stock.call(3);
         Call<String> late = stock.balancer.start("a", stock.now);
         stock.list(healthy("b"));
 
         late.end(REFUSED, stock.now);
 
         assertThat(stock.balancer.snapshot(stock.now).statistics()).containsOnlyKeys(target("b"));
-        assertThat(stock.check()).isEmpty();
+        assertThat(stock.balancer.engine().faults()).isEmpty();
     }
 }

@@ -3,11 +3,13 @@ package io.gossipdiscovery.calls.internal.balancer;
 import static io.gossipdiscovery.calls.internal.balancer.BalancerFixture.healthy;
 import static io.gossipdiscovery.calls.internal.balancer.BalancerFixture.lastResort;
 import static io.gossipdiscovery.calls.internal.balancer.BalancerFixture.standby;
-import static io.gossipdiscovery.internal.report.calls.ConnectionFailure.REFUSED;
+import static io.gossipdiscovery.internal.balancer.ConnectionFailure.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.PriorityOrder;
-import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import java.time.Duration;
@@ -86,7 +88,8 @@ class InstanceTableTest {
     @ParameterizedTest
     @CsvSource({"0, 1", PriorityOrder.FALLBACK_RANK + ", 0"})
     void outlierDetectionComparesWithALastResortButNotWithTheFallback(int rank, int outliers) {
-        Balancer<String> calls = new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
+        PriorityBalancer<String> calls = new PriorityBalancer<>(
+                host -> new Target(host, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO));
         Candidate<String> pod = Candidate.of("pod", Priority.HEALTHY);
         calls.update(List.of(pod, pod.withInstance("other").withPriority(Priority.LAST_RESORT, rank)), 0);
 
@@ -96,6 +99,6 @@ class InstanceTableTest {
             calls.start("pod", nanos).end(Outcome.ERROR, nanos);
         }
 
-        assertThat(calls.faults()).hasSize(outliers);
+        assertThat(calls.engine().faults()).hasSize(outliers);
     }
 }

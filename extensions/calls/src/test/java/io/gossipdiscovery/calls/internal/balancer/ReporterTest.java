@@ -2,11 +2,12 @@ package io.gossipdiscovery.calls.internal.balancer;
 
 import static io.gossipdiscovery.calls.internal.balancer.BalancerFixture.healthy;
 import static io.gossipdiscovery.calls.internal.balancer.BalancerFixture.hosts;
-import static io.gossipdiscovery.calls.internal.balancer.Outcome.ERROR;
-import static io.gossipdiscovery.calls.internal.balancer.Outcome.SUCCESS;
+import static io.gossipdiscovery.internal.balancer.Outcome.ERROR;
+import static io.gossipdiscovery.internal.balancer.Outcome.SUCCESS;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.balancer.Outcome;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

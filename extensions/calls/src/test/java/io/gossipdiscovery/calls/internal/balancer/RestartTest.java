@@ -1,10 +1,11 @@
 package io.gossipdiscovery.calls.internal.balancer;
 
-import static io.gossipdiscovery.internal.report.calls.ConnectionFailure.REFUSED;
+import static io.gossipdiscovery.internal.balancer.ConnectionFailure.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
-import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -20,14 +21,14 @@ import org.junit.jupiter.api.Test;
 class RestartTest {
 
     private final CatalogKeeper keeper = new CatalogKeeper();
-    private final Balancer<Instance> balancer =
-            new Balancer<>(Target::of, () -> 0.5, Balancer.DEFAULT_EJECTION_TIME, true);
+    private final PriorityBalancer<Instance> balancer =
+            new PriorityBalancer<>(Target::of, () -> 0.5, Rules.WITH_STATUSES);
 
     @Test
     void anInstanceIsEjectedUntilItRestarts() {
         update(member(0, 1), member(1, 1));
         balancer.start(cart(0), 0).end(REFUSED, 0);
-        balancer.wantedChecks().forEach(it -> balancer.checked(it, Optional.of(REFUSED), 0, 0));
+        balancer.start(cart(0), 0).end(REFUSED, 0);
         assertThat(balancer.snapshot(0).ejections()).containsOnlyKeys(Target.of(cart(0)));
 
         update(member(0, 2), member(1, 1));

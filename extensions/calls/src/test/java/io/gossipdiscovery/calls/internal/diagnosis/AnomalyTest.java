@@ -3,15 +3,16 @@ package io.gossipdiscovery.calls.internal.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
-import io.gossipdiscovery.calls.internal.balancer.Call;
 import io.gossipdiscovery.calls.internal.balancer.CallSeries;
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.calls.internal.balancer.Symptom;
 import io.gossipdiscovery.calls.internal.metrics.CallReport;
 import io.gossipdiscovery.calls.internal.metrics.MemberCounts;
 import io.gossipdiscovery.calls.internal.metrics.ServiceCounts;
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
@@ -40,7 +41,7 @@ class AnomalyTest {
     private static final long SECOND = 1_000_000_000L;
 
     private final Random random = new Random(1);
-    private final Map<Member, Balancer<String>> pods = new LinkedHashMap<>();
+    private final Map<Member, PriorityBalancer<String>> pods = new LinkedHashMap<>();
     private final PriorityQueue<Running> running = new PriorityQueue<>(Comparator.comparingLong(Running::end));
     private long now;
     private double rate;
@@ -126,7 +127,7 @@ class AnomalyTest {
     void theCallsThatAKilledInstanceWasRunningAreAGlitch() {
         start(3, 100);
         pass(60);
-        Balancer<String> pod = pods.values().iterator().next();
+        PriorityBalancer<String> pod = pods.values().iterator().next();
         IntStream.range(0, 100).forEach(any -> pod.start("a", now).end(Outcome.ERROR, now));
 
         for (int i = 0; i < 150; i++) {
@@ -140,7 +141,7 @@ class AnomalyTest {
     void aCircuitBreakerThatOpensAfterFiveErrorsDoesNotHideThem(int perSecond) {
         start(1, perSecond);
         pass(59);
-        Balancer<String> pod = pods.values().iterator().next();
+        PriorityBalancer<String> pod = pods.values().iterator().next();
         IntStream.range(0, 5).forEach(any -> pod.start("a", now).end(Outcome.ERROR, now));
         running.clear();
         rate = 1e-6;
@@ -182,13 +183,14 @@ class AnomalyTest {
         for (int i = 1; i <= count; i++) {
             pods.put(
                     new Member(new NodeId(Address.v4(i, 7946), 1), MemberStatus.ALIVE, 1, Optional.empty()),
-                    new Balancer<>(it -> new Target(it, 80), () -> 0.5, Duration.ZERO, true));
+                    new PriorityBalancer<>(
+                            it -> new Target(it, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO)));
         }
     }
 
     private void pass(int time) {
         long end = now + time * SECOND;
-        List<Balancer<String>> all = List.copyOf(pods.values());
+        List<PriorityBalancer<String>> all = List.copyOf(pods.values());
         while (now < end) {
             now = Math.min(end, now + (long) (-Math.log(1 - random.nextDouble()) / rate * SECOND));
             while (!running.isEmpty() && running.peek().end <= now) {

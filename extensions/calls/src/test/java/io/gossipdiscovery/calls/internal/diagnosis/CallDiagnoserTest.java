@@ -12,14 +12,15 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.gossipdiscovery.calls.internal.LocalCalls;
 import io.gossipdiscovery.calls.internal.NamedBalancer;
 import io.gossipdiscovery.calls.internal.PlainCaller;
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
-import io.gossipdiscovery.calls.internal.balancer.Call;
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.catalog.Caller;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
-import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.report.calls.CallGraph;
 import io.gossipdiscovery.internal.report.calls.CallGraph.Source;
 import io.gossipdiscovery.internal.report.calls.CallGraph.UncountedEdge;
@@ -462,13 +463,15 @@ class CallDiagnoserTest {
         List<Caller> own = callers.get(route.get(0));
         String service = route.get(1);
         if (own.stream().noneMatch(it -> it.service().equals(service))) {
-            own.add(new NamedBalancer(service, new Balancer<Instance>(Target::of, () -> 0.5, Duration.ZERO, true)));
+            own.add(new NamedBalancer(
+                    service,
+                    new PriorityBalancer<Instance>(Target::of, () -> 0.5, new Rules(true, true, true, Duration.ZERO))));
         }
-        var balancer = (Balancer<Instance>) NamedBalancer.among(own).stream()
+        var balancer = (PriorityBalancer<Instance>) NamedBalancer.among(own).stream()
                 .filter(it -> it.service().equals(service))
                 .findAny()
                 .orElseThrow()
-                .balancer();
+                .priorities();
         balancer.update(keeper.catalog().select(service).candidates(it -> it), nanos());
         Optional<Call<Instance>> call = balancer.pick(List.of(), nanos()).map(it -> balancer.start(it, nanos()));
         if (call.isEmpty()) {

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.calls.internal.LocalCalls;
 import io.gossipdiscovery.calls.internal.NamedBalancer;
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
 import io.gossipdiscovery.calls.internal.balancer.CallSeries;
 import io.gossipdiscovery.calls.internal.balancer.CallWindow;
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
-import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.report.problems.ProblemTracker;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -88,12 +89,12 @@ class DiagnosisCostBenchmark {
     }
 
     private List<NamedBalancer> busyServices(int first, int count, int names) {
-        List<Balancer<String>> all = Stream.generate(
-                        () -> new Balancer<String>(it -> new Target(it, 80), () -> 0.5, Duration.ZERO, true))
+        List<PriorityBalancer<String>> all = Stream.generate(() -> new PriorityBalancer<String>(
+                        it -> new Target(it, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO)))
                 .limit(count)
                 .toList();
         for (long now = 0; now < END; now += SECOND / 10) {
-            for (Balancer<String> it : all) {
+            for (PriorityBalancer<String> it : all) {
                 it.start("a", now - latency()).end(Outcome.ofHttpStatus(status()), now);
             }
         }

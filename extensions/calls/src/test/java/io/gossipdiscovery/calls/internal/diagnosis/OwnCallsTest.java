@@ -9,15 +9,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.gossipdiscovery.calls.internal.NamedBalancer;
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
-import io.gossipdiscovery.calls.internal.balancer.Call;
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.Router;
-import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.report.problems.CatalogProblems;
 import io.gossipdiscovery.internal.report.problems.ProblemTracker;
 import io.gossipdiscovery.model.Address;
@@ -50,8 +51,8 @@ class OwnCallsTest {
 
     private final List<NamedBalancer> balancers = new ArrayList<>();
     private final ProblemTracker tracker = new ProblemTracker(balancers);
-    private final Balancer<Instance> balancer =
-            new Balancer<>(Target::of, new Random(1)::nextDouble, Balancer.DEFAULT_EJECTION_TIME, true);
+    private final PriorityBalancer<Instance> balancer =
+            new PriorityBalancer<>(Target::of, new Random(1)::nextDouble, Rules.WITH_STATUSES);
     private final Subscription watch = watch("orders", balancer);
     private final Router router = Router.create();
     private final Map<Integer, Member> members = new TreeMap<>();
@@ -96,7 +97,7 @@ class OwnCallsTest {
     void aFallbackIsReportedInPlaceOfTheLastResortWhileItGetsCalls() {
         run(1);
         lose(1);
-        balancers.add(new NamedBalancer("orders", balancer, (request, start, failure) -> true, () -> true));
+        balancers.add(new NamedBalancer("orders", balancer, () -> true));
 
         call(12, 1, () -> Outcome.SUCCESS);
         assertThat(problems).extracting(Problem::kind).containsExactly(FALLBACK);
@@ -108,7 +109,7 @@ class OwnCallsTest {
     @Test
     void aFallbackAfterErrorsDoesNotBlameGossip() {
         run(1);
-        balancers.add(new NamedBalancer("orders", balancer, (request, start, failure) -> true, () -> true));
+        balancers.add(new NamedBalancer("orders", balancer, () -> true));
 
         call(12, 1, () -> Outcome.SUCCESS);
 
@@ -371,7 +372,7 @@ class OwnCallsTest {
         catalog = keeper.catalog();
     }
 
-    private Subscription watch(String service, Balancer<?> watched) {
+    private Subscription watch(String service, PriorityBalancer<?> watched) {
         NamedBalancer named = new NamedBalancer(service, watched);
         balancers.add(named);
         return () -> balancers.remove(named);

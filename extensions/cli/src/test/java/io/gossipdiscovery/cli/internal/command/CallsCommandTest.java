@@ -6,14 +6,16 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.gossipdiscovery.calls.internal.NamedBalancer;
 import io.gossipdiscovery.calls.internal.NodeCalls;
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterDiagnosis;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
-import io.gossipdiscovery.internal.catalog.Caller;
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
@@ -61,7 +63,8 @@ class CallsCommandTest {
 
     /** Calls once a second, and has done so for the last 30 seconds. */
     private static void keepCalling(Node node, String service, Outcome outcome) {
-        Balancer<String> balancer = new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
+        PriorityBalancer<String> balancer = new PriorityBalancer<>(
+                host -> new Target(host, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO));
         balancer.update(List.of(Candidate.of("10.0.0.1", Priority.HEALTHY)), System.nanoTime());
         Consumer<Long> call =
                 now -> balancer.start("10.0.0.1", now - 40_000_000).end(outcome, now);
@@ -142,7 +145,8 @@ class CallsCommandTest {
     @Test
     void aMinorityOfFailuresIsPrintedButFailsNoCommand() {
         try (TestCluster other = new TestCluster(KEY)) {
-            Balancer<String> balancer = new Balancer<>(host -> new Target(host, 80), () -> 0.5, Duration.ZERO, true);
+            PriorityBalancer<String> balancer = new PriorityBalancer<>(
+                    host -> new Target(host, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO));
             other.startWithCalls("stock").callers().add(new NamedBalancer("stock", balancer));
             for (int i = 0; i < 200; i++) {
                 // The calls of the last ten seconds, none of which has a known duration.
@@ -269,8 +273,8 @@ class CallsCommandTest {
         }
 
         @Override
-        public boolean hasSucceededSince(Target target, long nanos) {
-            return false;
+        public Balancer<?> balancer() {
+            return new Balancer<Target>(it -> it, any -> "", Rules.DEFAULT, () -> 0.5);
         }
     }
 

@@ -1,14 +1,10 @@
 package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 
-import io.gossipdiscovery.internal.catalog.Target;
 import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
@@ -40,14 +36,6 @@ public final class BalancerMeters {
         sum("gossip.fallback.calls", tags, balancers, it -> it.fallbackCalls)
                 .description("Calls that this application sent to the fallback address")
                 .register(registry);
-        for (boolean isSlow : List.of(false, true)) {
-            Gauge.builder("gossip.outlier.instances", balancers, all -> countOutliers(all, isSlow))
-                    .tags(tags)
-                    .tags("reason", isSlow ? "slow" : "failing")
-                    .description("Instances that answer this application worse than their siblings, beyond"
-                            + " chance, by reason: failing or slow")
-                    .register(registry);
-        }
     }
 
     private static FunctionCounter.Builder<List<ServiceBalancer>> sum(
@@ -57,21 +45,5 @@ public final class BalancerMeters {
                         parts,
                         all -> all.stream().map(count).mapToLong(LongAdder::sum).sum())
                 .tags(tags);
-    }
-
-    private static long countOutliers(List<ServiceBalancer> balancers, boolean isSlow) {
-        Set<Target> outliers = new HashSet<>();
-        for (ServiceBalancer service : balancers) {
-            for (var it :
-                    service.balancer().snapshot(System.nanoTime()).statistics().entrySet()) {
-                if (it.getValue()
-                        .outlier()
-                        .filter(how -> how.isSlow() == isSlow)
-                        .isPresent()) {
-                    outliers.add(it.getKey());
-                }
-            }
-        }
-        return outliers.size();
     }
 }

@@ -7,6 +7,7 @@ import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -84,7 +85,7 @@ final class Fallback {
             }
         }
         for (Instance known : lastKnown) {
-            if (known.metadata().containsKey(ServiceBalancer.API_VERSION)) {
+            if (known.metadata().containsKey(CalledService.API_VERSION)) {
                 return Optional.of(known.id() + " declares an API version");
             }
             if (!instance.isSecure() && new GossipServiceInstance(known).isSecure()) {

@@ -24,8 +24,8 @@ import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryCl
 
 /**
  * Verifies that the fallback address of each called service accepts connections, so that a misconfiguration is reported
- * before the fallback is needed. A failed attempt is repeated until one succeeds. The result does not affect routing.
- * Thread-safe.
+ * before the fallback is needed. A failed attempt is repeated until one succeeds. It also finds out whether the fallback may
+ * outrank the last resorts. Thread-safe.
  */
 public final class FallbackCheck implements AutoCloseable, AopInfrastructureBean {
     /**
@@ -46,6 +46,7 @@ public final class FallbackCheck implements AutoCloseable, AopInfrastructureBean
     private final ObjectProvider<DiscoveryClient> clients;
     private final Duration pause;
     private final Set<String> started = ConcurrentHashMap.newKeySet();
+    private final Set<ServiceBalancer> connecting = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService timer = DaemonThreads.named("gossip-fallback-check");
 
     public FallbackCheck(NodeLifecycle node, ObjectProvider<DiscoveryClient> clients, Duration pause) {
@@ -66,14 +67,31 @@ public final class FallbackCheck implements AutoCloseable, AopInfrastructureBean
         }
     }
 
+    /** Checks the fallback of a service that has only last resorts, at most once a second. */
+    void connectIfNeeded(ServiceBalancer service) {
+        ServiceInstance fallback = service.fallback();
+        if (fallback != null && service.needsFallbackCheck && connecting.add(service)) {
+            timer.execute(() -> {
+                if (!fails(fallback)) {
+                    service.fallbackConnects();
+                }
+                timer.schedule(() -> connecting.remove(service), 1, TimeUnit.SECONDS);
+            });
+        }
+    }
+
+    private static boolean fails(ServiceInstance fallback) {
+        Result result =
+                TcpProbe.of(fallback.getHost(), fallback.getPort(), fallback.isSecure(), PortCheckScheduler.TIMEOUT);
+        return result == Result.REFUSED || result == Result.NO_REPLY;
+    }
+
     private void check(String service, ServiceInstance fallback, int attempt) {
         if (isKnownElsewhere(service)) {
             node.runningNode().ifPresent(it -> NodeCalls.of(it).local().setFallbackUnreachable(service, false));
             return;
         }
-        Result result =
-                TcpProbe.of(fallback.getHost(), fallback.getPort(), fallback.isSecure(), PortCheckScheduler.TIMEOUT);
-        boolean hasFailed = result == Result.REFUSED || result == Result.NO_REPLY;
+        boolean hasFailed = fails(fallback);
         if (attempt >= ATTEMPTS) {
             node.runningNode().ifPresent(it -> NodeCalls.of(it).local().setFallbackUnreachable(service, hasFailed));
         }

@@ -3,7 +3,7 @@ package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 import static io.gossipdiscovery.spring.internal.loadbalancer.GatewayRequests.dataOf;
 import static io.gossipdiscovery.spring.internal.loadbalancer.GatewayRequests.urlOf;
 
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ final class GatewayAttempts {
     private record History(Attempt latest, List<Target> targets) {}
 
     /** One attempt of a gateway to forward a request to an instance. */
-    record Attempt(CallReporter reporter, Request<Object> request, ServiceInstance instance) {}
+    record Attempt(CalledService service, Request<?> request, ServiceInstance instance) {}
 
     /**
      * Records an attempt in the request's attributes. Does nothing unless the request comes from a

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.core.Ordered;
 import org.springframework.web.server.ServerWebExchange;

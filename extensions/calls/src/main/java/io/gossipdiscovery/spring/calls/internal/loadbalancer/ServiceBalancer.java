@@ -1,10 +1,11 @@
 package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.Selection;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.Router;
-import io.gossipdiscovery.internal.catalog.Target;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.report.calls.Snapshot;
 import io.gossipdiscovery.routing.Candidate;
@@ -26,24 +27,26 @@ import org.slf4j.Logger;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * Holds the load balancing state ({@link Balancer}) for one service that this application calls,
+ * Holds the load balancing state ({@link PriorityBalancer}) for one service that this application calls,
  * and keeps its list of {@link ServiceInstance} objects up to date. Thread-safe.
  */
 public final class ServiceBalancer {
-    /** The metadata keys that Spring Cloud LoadBalancer's own filters read. */
-    static final String API_VERSION = "API_VERSION";
 
+    /** The metadata key that Spring Cloud LoadBalancer's zone preference reads. */
     private static final String ZONE = "zone";
 
     private static final Logger log = BackgroundLog.getLogger(ServiceBalancer.class);
 
     private final String service;
     private final Router router;
-    private final Balancer<ServiceInstance> balancer;
+    private final PriorityBalancer<ServiceInstance> balancer;
     private final @Nullable Fallback fallback;
     private volatile boolean usesFallback;
 
-    /** The number of ejections that a check has confirmed. */
+    /** Whether the fallback would outrank the instances if a check could connect to it. */
+    volatile boolean needsFallbackCheck;
+
+    /** The number of ejections that a second failed connection has confirmed. */
     final LongAdder ejections = new LongAdder();
 
     /** The number of times that an instance was chosen after a failed attempt. */
@@ -81,11 +84,14 @@ public final class ServiceBalancer {
         this.fallback = fallback;
         this.service = service;
         this.router = router;
-        this.balancer = new Balancer<>(
+        this.balancer = new PriorityBalancer<>(
                 CalledService::targetOf,
                 () -> ThreadLocalRandom.current().nextDouble(),
-                settings.ejectionTime(),
-                settings.choice() == Choice.ADAPTIVE);
+                new Rules(
+                        true,
+                        settings.choice() == Choice.ADAPTIVE,
+                        settings.avoidUnresponsive(),
+                        settings.ejectionTime()));
     }
 
     /** Returns the service name as the application has written it. */
@@ -93,20 +99,8 @@ public final class ServiceBalancer {
         return service;
     }
 
-    public Balancer<ServiceInstance> balancer() {
+    public PriorityBalancer<ServiceInstance> balancer() {
         return balancer;
-    }
-
-    /**
-     * Returns whether the instance at this address is registered without TLS, although other
-     * instances of the service use TLS. This happens while a service is switching to TLS.
-     */
-    synchronized boolean isPlaintextAmongTls(Target address) {
-        List<ServiceInstance> all = candidates.stream().map(Candidate::instance).toList();
-        return all.stream().anyMatch(ServiceInstance::isSecure)
-                && all.stream()
-                        .anyMatch(it ->
-                                !it.isSecure() && CalledService.targetOf(it).equals(address));
     }
 
     /** Makes the load balancer prefer the instances of a zone. */
@@ -115,7 +109,7 @@ public final class ServiceBalancer {
         update(candidates, source);
     }
 
-    /** Updates the {@link Balancer} with the instances from the catalog. */
+    /** Updates the {@link PriorityBalancer} with the instances from the catalog. */
     void useGossip(Catalog catalog) {
         Selection selection = router.select(catalog, service);
         Gossip latest = new Gossip(selection);
@@ -129,7 +123,7 @@ public final class ServiceBalancer {
         }
     }
 
-    /** Updates the {@link Balancer} with fixed addresses from the properties. */
+    /** Updates the {@link PriorityBalancer} with fixed addresses from the properties. */
     synchronized void useFixed(List<ServiceInstance> listed) {
         Fixed latest = new Fixed(List.copyOf(listed));
         if (!latest.equals(source)) {
@@ -140,7 +134,7 @@ public final class ServiceBalancer {
     }
 
     /**
-     * Updates the {@link Balancer} with the merged instances of both registries during a migration.
+     * Updates the {@link PriorityBalancer} with the merged instances of both registries during a migration.
      */
     public synchronized void useMerged(List<Candidate<ServiceInstance>> merged) {
         Merged latest = new Merged(merged);
@@ -168,6 +162,7 @@ public final class ServiceBalancer {
         if (fallback != null && from instanceof Gossip && isUnrestricted(fallback, all.isEmpty())) {
             updateWith(fallback, all, System.nanoTime());
         } else {
+            needsFallbackCheck = false;
             balancer.update(all, System.nanoTime());
         }
         candidates = latest;
@@ -188,17 +183,13 @@ public final class ServiceBalancer {
         fallback.connects &= hasOnlyLastResorts;
         all.add(fallback.candidate());
         balancer.update(all, now);
-        if (hasOnlyLastResorts && !fallback.connects) {
-            balancer.requestCheck(fallback.instance, now);
-        }
+        needsFallbackCheck = hasOnlyLastResorts && !fallback.connects;
     }
 
-    /** Records whether a check could connect, which decides the priority of the fallback. */
-    synchronized void checked(Target target, boolean connects) {
-        if (fallback != null
-                && fallback.connects != connects
-                && target.equals(CalledService.targetOf(fallback.instance))) {
-            fallback.connects = connects;
+    /** Records that a check could connect to the fallback, which raises its priority. */
+    synchronized void fallbackConnects() {
+        if (fallback != null && needsFallbackCheck) {
+            fallback.connects = true;
             update(candidates, source);
         }
     }
@@ -230,7 +221,7 @@ public final class ServiceBalancer {
      * answered the latest call.
      */
     public long countCallable(List<ServiceInstance> listed) {
-        Set<Target> ejected = balancer.snapshot(System.nanoTime()).ejections().keySet();
+        Set<Target> ejected = balancer.engine().ejections().keySet();
         long connectable = listed.stream()
                 .filter(it -> !ejected.contains(CalledService.targetOf(it)))
                 .count();
@@ -249,7 +240,7 @@ public final class ServiceBalancer {
         Map<String, String> metadata =
                 Objects.requireNonNullElse(candidate.instance().getMetadata(), Map.of());
         return candidate
-                .withApiVersion(Objects.requireNonNullElse(metadata.get(API_VERSION), ""))
+                .withApiVersion(Objects.requireNonNullElse(metadata.get(CalledService.API_VERSION), ""))
                 .withInZone(zone != null && zone.equalsIgnoreCase(metadata.get(ZONE)));
     }
 

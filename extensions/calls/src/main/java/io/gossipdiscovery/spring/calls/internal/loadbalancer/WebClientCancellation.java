@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -28,11 +29,11 @@ public final class WebClientCancellation {
 
     private WebClientCancellation() {}
 
-    /** Lets the reporter learn of a cancellation, if the context is that of a {@code WebClient} call. */
-    static void reportTo(CallReporter reporter, Request<?> request, ContextView context) {
+    /** Lets a service learn of a cancellation, if the context is that of a {@code WebClient} call. */
+    static void reportTo(CalledService service, Request<?> request, ContextView context) {
         WebClientCancellation cancellation = context.getOrDefault(WebClientCancellation.class, null);
         if (cancellation != null) {
-            cancellation.listener = outcome -> reporter.end(request, outcome);
+            cancellation.listener = outcome -> service.end(request, outcome);
         }
     }
 

@@ -1,7 +1,8 @@
 package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.GatewayAttempts.Attempt;
+import io.gossipdiscovery.spring.internal.loadbalancer.ExceptionOutcome;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
@@ -40,7 +41,7 @@ public final class WebFluxGatewayFilter implements GlobalFilter, Ordered, AopInf
     }
 
     private static void end(Attempt attempt, Outcome outcome) {
-        attempt.reporter().end(attempt.request(), outcome);
+        attempt.service().end(attempt.request(), outcome);
     }
 
     /**

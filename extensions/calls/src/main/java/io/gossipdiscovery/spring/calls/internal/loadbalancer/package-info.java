@@ -1,13 +1,13 @@
 /**
- * Connects Spring Cloud LoadBalancer to the core's {@link io.gossipdiscovery.calls.internal.balancer.Balancer}, which
- * chooses the instance for each call. Nothing here runs unless {@code gossip.discovery.load-balancer.enabled} is true.
+ * Adds priorities, the fallback and statistics to the starter's load balancer. Nothing here runs unless {@code
+ * gossip.discovery.load-balancer.enabled} is true.
  *
  * <ul>
- *   <li>{@code GossipInstanceSupplier} provides the instances to the application's supplier chain.
- *       {@code GossipLoadBalancer} runs that chain, and lets the {@code Balancer} choose among the results.
- *   <li>{@code CallReporter} records the start and the outcome of each call.
- *   <li>{@code BalancerNodeAdapter} logs events such as ejections, and lets the node confirm connection failures with
- *       port checks, to which {@code ConnectionCheck} adds a TLS handshake.
+ *   <li>{@code BalancedService} extends the starter's {@code CalledService}.
+ *   <li>{@code GossipInstanceSupplier} provides the instances of a {@code ServiceBalancer} to the supplier chain, which
+ *       {@code SupplierChains} rebuilds on it.
+ *   <li>{@code WebClientCancellation} and {@code WebFluxGatewayFilter} report cancelled calls, which would otherwise
+ *       count as waiting in the statistics, and start no failover.
  * </ul>
  */
 @NullMarked

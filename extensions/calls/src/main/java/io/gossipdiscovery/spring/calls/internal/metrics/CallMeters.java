@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.calls.internal.metrics;
 
 import io.gossipdiscovery.calls.internal.NamedBalancer;
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -40,8 +40,7 @@ public final class CallMeters implements MeterBinder, AopInfrastructureBean {
     /** Counts the calls of a load balancer from now on. */
     public synchronized void count(NamedBalancer of) {
         var counts = calls.computeIfAbsent(meters.counterTagsOf(of.service()), this::newCounts);
-        of.balancer()
-                .window()
+        of.window()
                 .setOutcomeListener(it -> Objects.requireNonNull(counts.get(it)).increment());
     }
 

@@ -1,19 +1,20 @@
 package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 
-import static io.gossipdiscovery.internal.report.calls.ConnectionFailure.BROKEN;
-import static io.gossipdiscovery.internal.report.calls.ConnectionFailure.REFUSED;
-import static io.gossipdiscovery.internal.report.calls.ConnectionFailure.TIMED_OUT;
-import static io.gossipdiscovery.internal.report.calls.ConnectionFailure.TLS;
-import static io.gossipdiscovery.internal.report.calls.ConnectionFailure.UNKNOWN_HOST;
+import static io.gossipdiscovery.internal.balancer.ConnectionFailure.BROKEN;
+import static io.gossipdiscovery.internal.balancer.ConnectionFailure.REFUSED;
+import static io.gossipdiscovery.internal.balancer.ConnectionFailure.TIMED_OUT;
+import static io.gossipdiscovery.internal.balancer.ConnectionFailure.TLS;
+import static io.gossipdiscovery.internal.balancer.ConnectionFailure.UNKNOWN_HOST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
-import io.gossipdiscovery.internal.report.calls.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.loadbalancer.ClientExceptions;
+import io.gossipdiscovery.spring.internal.loadbalancer.ExceptionOutcome;
 import io.netty.channel.ConnectTimeoutException;
 import java.io.EOFException;
 import java.io.FileNotFoundException;
@@ -72,8 +73,7 @@ class ClientExceptionsTest {
     void anExceptionWithAStatusCountsAsThatStatus() {
         assertThat(ExceptionOutcome.of(new HttpClientErrorException(HttpStatus.NOT_FOUND)))
                 .isEqualTo(Outcome.CLIENT_ERROR);
-        assertThat(ExceptionOutcome.of(new HttpServerErrorException(HttpStatus.BAD_GATEWAY)))
-                .isEqualTo(Outcome.ERROR);
+        assertThat(ExceptionOutcome.of(new HttpServerErrorException(HttpStatus.BAD_GATEWAY))).isEqualTo(Outcome.UNAVAILABLE);
     }
 
     /** Has the name of Apache's class, which is not on the classpath. */

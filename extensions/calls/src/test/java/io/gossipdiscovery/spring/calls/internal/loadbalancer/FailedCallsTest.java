@@ -12,11 +12,12 @@ import com.sun.net.httpserver.HttpServer;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.applications.Applications;
 import io.gossipdiscovery.applications.FullBacklog;
-import io.gossipdiscovery.internal.catalog.Target;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.NodeId;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.Clients.QueryResponses;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+import io.gossipdiscovery.spring.internal.loadbalancer.BalancerLog;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.EOFException;
 import java.io.IOException;
@@ -114,7 +115,7 @@ class FailedCallsTest {
             }
         };
         blocked.start();
-        Logger log = (Logger) LoggerFactory.getLogger(BalancerNodeAdapter.class);
+        Logger log = (Logger) LoggerFactory.getLogger(BalancerLog.class);
         log.setLevel(Level.INFO);
         log.addAppender(blocked);
         try {

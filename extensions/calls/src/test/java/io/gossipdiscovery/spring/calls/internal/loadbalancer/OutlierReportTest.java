@@ -1,20 +1,30 @@
 package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 
+import org.springframework.cloud.client.loadbalancer.CompletionContext.Status;
+import org.springframework.cloud.client.loadbalancer.CompletionContext;
+import org.springframework.cloud.client.loadbalancer.RequestDataContext;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.client.loadbalancer.DefaultResponse;
+import org.springframework.cloud.client.loadbalancer.DefaultRequest;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import io.gossipdiscovery.spring.internal.loadbalancer.CallReporter;
+import org.springframework.mock.http.client.MockClientHttpRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.jayway.jsonpath.DocumentContext;
 import com.jayway.jsonpath.JsonPath;
 import io.gossipdiscovery.applications.Applications;
-import io.gossipdiscovery.calls.internal.balancer.Balancer;
-import io.gossipdiscovery.calls.internal.balancer.Call;
-import io.gossipdiscovery.calls.internal.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.history.HistoryEntry;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
+import io.gossipdiscovery.spring.internal.loadbalancer.BalancerLog;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +61,7 @@ class OutlierReportTest {
     private final Applications applications = new Applications(Applications.LOAD_BALANCER);
     private ConfigurableApplicationContext shop;
     private NodeLifecycle node;
-    private Balancer<ServiceInstance> balancer;
+    private PriorityBalancer<ServiceInstance> balancer;
     private Node provider;
 
     private String service;
@@ -66,7 +76,7 @@ class OutlierReportTest {
                 // A provider must not become suspect if it replies late.
                 "gossip.discovery.probe.timeout=10s",
                 "gossip.discovery.probe.interval=30s",
-                "logging.level." + BalancerNodeAdapter.class.getPackageName() + "=info");
+                "logging.level." + BalancerLog.class.getPackageName() + "=info");
         node = shop.getBean(NodeLifecycle.class);
     }
 
@@ -77,6 +87,13 @@ class OutlierReportTest {
         List.of(1, 2, BAD).forEach(port -> provider.register(instance(port)));
         awaitCallable(3);
         choose();
+        // A call tells the node of the balancer. That of a WebSocket leaves no statistics.
+        var socket = new MockClientHttpRequest();
+        socket.getHeaders().setUpgrade("websocket");
+        reporter()
+                .onStartRequest(
+                        new DefaultRequest<>(new RequestDataContext(new RequestData(socket))),
+                        new DefaultResponse(new GossipServiceInstance(instance(1))));
         balancer = shop.getBean(ServiceBalancers.class)
                 .balancer(service)
                 .orElseThrow()
@@ -129,7 +146,7 @@ class OutlierReportTest {
             DocumentContext report = get("gossip?version=" + version);
             assertThat(report.<String>read("$.version")).isEqualTo(version);
             String shares = "$.calls[?(@.service == '" + service + "')].share";
-            assertThat(report.<List<Double>>read(shares)).containsExactlyInAnyOrder(1.0, 0.0, 0.0);
+            assertThat(report.<List<Double>>read(shares)).containsExactly(1.0);
         });
     }
 
@@ -175,7 +192,7 @@ class OutlierReportTest {
         call(200, call -> call.end(Outcome.TIMEOUT, now + 2000 * MILLI));
 
         assertThat(why())
-                .matches("(\\d+) of its last \\1 calls took longer than 160 ms or timed out; on the others, 0 of 40");
+                .matches("(\\d+) of its last \\1 calls took longer than 260 ms or timed out; on the others, 0 of 40");
         assertThat(get("gossip/services/" + service).<List<String>>read("$.calls[*].state"))
                 .containsExactly("NORMAL", "NORMAL", "SLOW");
     }
@@ -220,7 +237,11 @@ class OutlierReportTest {
             }
             now += 1000 * MILLI / CALLS_PER_SECOND;
         }
-        choose(); // logs the events
+        reporter().onComplete(new CompletionContext<>(Status.SUCCESS, new DefaultRequest<>())); // logs the events
+    }
+
+    private CallReporter reporter() {
+        return shop.getBean(LoadBalancerClientFactory.class).getInstance(service, CallReporter.class);
     }
 
     private void choose() {

@@ -1,0 +1,65 @@
+package io.gossipdiscovery.internal.balancer;
+
+/** How a {@link Call} has ended. */
+public enum Outcome {
+    /** The instance has done the work, as with HTTP status 2xx. */
+    SUCCESS,
+    /** The instance has answered with a status such as 302. Load balancing treats this like {@link #CLIENT_ERROR}. */
+    REDIRECT,
+    /**
+     * The instance has answered with a status such as 404 or 429. An instance is penalized only if
+     * it does so more often than the service's other instances. This outcome never causes a
+     * failover.
+     */
+    CLIENT_ERROR,
+    /** The instance has answered with an error such as HTTP status 500, or the call broke off. */
+    ERROR,
+    /** An {@link #ERROR} with a status from 502 to 504, which may come from a proxy in the instance's place. */
+    UNAVAILABLE,
+
+    /** The caller has stopped waiting, because of a timeout. */
+    TIMEOUT,
+
+    /**
+     * The call was cancelled, probably by a time limiter. It counts as a {@link #TIMEOUT}, or as {@link #ABANDONED} if
+     * it ran for less than half the typical call duration.
+     */
+    CANCELLED,
+    /**
+     * The calling application cancelled the call for its own reasons, for example because its own
+     * client disconnected, or answered it in the instance's place. Unless the call was already hanging, it is no
+     * evidence either way. It causes no failover.
+     */
+    ABANDONED;
+
+    /** Returns the outcome that an HTTP status stands for. */
+    public static Outcome ofHttpStatus(int status) {
+        if (status >= 500) {
+            return status >= 502 && status <= 504 ? UNAVAILABLE : ERROR;
+        }
+        if (status >= 400) {
+            return CLIENT_ERROR;
+        }
+        return status < 300 || status == 304 ? SUCCESS : REDIRECT;
+    }
+
+    /**
+     * Returns whether this outcome counts as a failure of the instance. If most calls fail, traffic
+     * moves to instances of a lower priority.
+     */
+    public boolean isFault() {
+        return this == ERROR || this == UNAVAILABLE || this == TIMEOUT;
+    }
+
+    public boolean isUnanswered() {
+        return this == TIMEOUT || this == CANCELLED || this == ABANDONED;
+    }
+
+    /**
+     * Returns whether the instance has answered with a redirect or a client error, which is neither a success nor a
+     * failure of the instance.
+     */
+    public boolean isUnserved() {
+        return this == REDIRECT || this == CLIENT_ERROR;
+    }
+}

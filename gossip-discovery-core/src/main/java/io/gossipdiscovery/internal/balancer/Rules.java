@@ -1,0 +1,27 @@
+package io.gossipdiscovery.internal.balancer;
+
+import java.time.Duration;
+
+/**
+ * The evidence on which a {@link Balancer} moves calls.
+ *
+ * @param judgesStatuses whether an error, a redirect or a broken connection counts against an instance
+ * @param isAdaptive false for strict round robin, which skips only ejected instances
+ * @param avoidsUnresponsive whether an unresponsive instance hands over its turns at once, and not only as its timeouts
+ *     or its backlog raise a suspicion
+ * @param ejectionTime the longest time for which an instance is ejected after a failed connection, until it gets a trial
+ *     call. Zero disables ejection
+ */
+public record Rules(boolean judgesStatuses, boolean isAdaptive, boolean avoidsUnresponsive, Duration ejectionTime) {
+    /** The starter's rules, which judge silence and time. */
+    public static final Rules DEFAULT = new Rules(false, true, true, Duration.ofMinutes(5));
+
+    /** The rules of the module for calls, with its default settings. */
+    public static final Rules WITH_STATUSES = new Rules(true, true, true, DEFAULT.ejectionTime);
+
+    public Rules {
+        if (ejectionTime.isNegative()) {
+            throw new IllegalArgumentException("ejection-time is negative: " + ejectionTime);
+        }
+    }
+}

@@ -1,0 +1,195 @@
+package io.gossipdiscovery.internal.balancer;
+
+import static io.gossipdiscovery.internal.balancer.CalledInstances.QUICK;
+import static io.gossipdiscovery.internal.balancer.CalledInstances.share;
+import static io.gossipdiscovery.internal.balancer.CalledInstances.target;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** States the starter's rule. The simulator compares it with round robin on instances of limited capacity. */
+class BalancerTest {
+    private CalledInstances stock = new CalledInstances(1, 2, 3);
+
+    @Test
+    void afterTheirFirstAnswersTwoColdInstancesAlternate() {
+        stock = new CalledInstances(1, 2);
+        List<Integer> called = new ArrayList<>();
+
+        for (int millis : List.of(900, 300, 80, 4, 60, 3, 40, 3, 90, 2, 30, 2)) {
+            Call<Integer> call = stock.start(stock.pick());
+            stock.pass(ofMillis(millis));
+            call.end(Outcome.SUCCESS, stock.now);
+            called.add(call.instance());
+        }
+
+        assertThat(called.subList(1, 12))
+                .zipSatisfy(
+                        called.subList(0, 11), (it, before) -> assertThat(it).isNotEqualTo(before));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"timeout", "cancelled without a report", "refused", "certificate", "broken"})
+    void anInstanceThatDoesNotAnswerGetsOnlyTrialsUntilItAnswersOne(String fault) {
+        stock.callFor(10);
+        stock.behaviors.put(1, behavior(fault));
+        stock.callFor(10);
+
+        assertThat(share(stock.callFor(130), 1)).isBetween(0.005, 0.01);
+
+        stock.behaviors.clear();
+        stock.callFor(14);
+        assertThat(share(stock.callFor(3), 1)).isCloseTo(1 / 3.0, within(0.001));
+    }
+
+    private Consumer<Call<Integer>> behavior(String fault) {
+        return switch (fault) {
+            case "timeout" -> stock.ends(Outcome.TIMEOUT, ofSeconds(30));
+            case "refused" -> stock.fails(ConnectionFailure.REFUSED);
+            case "certificate" -> stock.fails(ConnectionFailure.TLS);
+            case "broken" -> stock.fails(ConnectionFailure.BROKEN);
+            default -> call -> {};
+        };
+    }
+
+    @Test
+    void aFailedConnectionActsAtOnce() {
+        stock.start(1).end(ConnectionFailure.REFUSED, stock.now);
+
+        assertThat(stock.callFor(1)).containsOnly(2, 3);
+    }
+
+    @Test
+    void oneBrokenConnectionIsNoEvidence() {
+        stock.callFor(3);
+        stock.start(1).end(ConnectionFailure.BROKEN, stock.now);
+
+        assertThat(share(stock.callFor(3), 1)).isCloseTo(1 / 3.0, within(0.001));
+    }
+
+    @Test
+    void aQuietCallerMakesAtMostOneTrialInTenCalls() {
+        stock.start(1).end(ConnectionFailure.REFUSED, stock.now);
+        stock.pass(ofSeconds(60));
+
+        assertThat(stock.callFor(1)).doesNotContain(1);
+        assertThat(stock.callFor(1)).contains(1);
+    }
+
+    @Test
+    void severalSilentInstancesAreAvoidedTogether() {
+        stock = new CalledInstances(1, 2, 3, 4, 5);
+        stock.callFor(10);
+        Stream.of(1, 2, 3).forEach(it -> stock.behaviors.put(it, behavior("timeout")));
+
+        assertThat(stock.callFor(120)).filteredOn(it -> it <= 3).hasSizeLessThan(60);
+    }
+
+    @Test
+    void anExchangeThatTellsNothingDoesNotEndASilence() {
+        stock.callFor(10);
+        AtomicInteger calls = new AtomicInteger();
+        stock.behaviors.put(1, call -> {
+            if (calls.incrementAndGet() % 2 == 0) {
+                call.end(Outcome.ABANDONED, stock.now);
+            }
+        });
+
+        assertThat(share(stock.callFor(120), 1)).isLessThan(0.03);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ERROR", "UNAVAILABLE", "CLIENT_ERROR", "REDIRECT", "ABANDONED"})
+    void noStatusMovesACallOrNamesAnInstance(Outcome outcome) {
+        stock.callFor(10);
+        stock.behaviors.put(1, stock.ends(outcome, QUICK));
+
+        assertThat(share(stock.callFor(60), 1)).isCloseTo(1 / 3.0, within(0.001));
+        assertThat(stock.events()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ERROR, 0.5, 0.5", "SUCCESS, 0, 0.2"})
+    void aSlowInstanceLosesItsCallsOnlyToOneThatServesThem(Outcome ofOther, double min, double max) {
+        stock = new CalledInstances(1, 2);
+        stock.callFor(60);
+        stock.behaviors.put(1, stock.ends(Outcome.SUCCESS, ofSeconds(3)));
+        stock.behaviors.put(2, stock.ends(ofOther, QUICK));
+
+        assertThat(share(stock.callFor(30), 1)).isBetween(min, max);
+    }
+
+    @ParameterizedTest(name = "after {0} healthy seconds")
+    @ValueSource(ints = {0, 60})
+    void aSlowInstanceGetsFewCallsAndIsNamed(int healthySeconds) {
+        stock.callFor(healthySeconds);
+        stock.behaviors.put(1, stock.ends(Outcome.SUCCESS, ofSeconds(1)));
+
+        assertThat(share(stock.callFor(60), 1)).isLessThan(0.1);
+        assertThat(stock.events()).map(BalancerEvent::target).containsExactly(target(1));
+        assertThat(stock.balancer.faults()).containsValue(InstanceFault.SLOW_OUTLIER);
+    }
+
+    @Test
+    void theInstancesOfAnotherBalancerAreNotCompared() {
+        for (int i = 0; i < 300; i++) {
+            stock.ends(Outcome.SUCCESS, i > 100 && i % 3 == 0 ? ofSeconds(1) : QUICK)
+                    .accept(stock.start(1 + i % 3));
+            stock.pass(ofMillis(100));
+        }
+
+        assertThat(stock.events()).isEmpty();
+    }
+
+    @Test
+    void anInstanceThatJoinsAmongLongCallsGetsItsShare() {
+        stock = new CalledInstances(1, 2);
+        Stream.of(1, 2, 3).forEach(it -> stock.behaviors.put(it, stock.ends(Outcome.SUCCESS, ofSeconds(45))));
+        stock.callFor(200);
+        stock.offered = List.of(1, 2, 3);
+
+        assertThat(share(stock.callFor(60), 3)).isCloseTo(1 / 3.0, within(0.01));
+        assertThat(stock.events()).isEmpty();
+    }
+
+    @Test
+    void theOnlyOfferedInstanceKeepsItsCalls() {
+        stock.callFor(3);
+        stock.behaviors.put(1, behavior("refused"));
+        stock.offered = List.of(1);
+
+        assertThat(stock.callFor(3)).containsOnly(1);
+    }
+
+    @Test
+    void aSiblingWithAQueueTakesOverNoCall() {
+        stock = new CalledInstances(1, 2);
+        stock.callFor(10);
+        stock.behaviors.put(1, behavior("refused"));
+        stock.behaviors.put(2, stock.ends(Outcome.SUCCESS, ofSeconds(5)));
+        stock.callFor(1);
+
+        assertThat(share(stock.callFor(3), 1)).isCloseTo(0.5, within(0.001));
+    }
+
+    @Test
+    void aNewProcessAtAnAddressStartsWithoutItsPredecessorsRecord() {
+        stock.start(1).end(ConnectionFailure.REFUSED, stock.now);
+
+        stock.balancer.forget(target(1));
+
+        assertThat(stock.callFor(1)).contains(1);
+    }
+}
