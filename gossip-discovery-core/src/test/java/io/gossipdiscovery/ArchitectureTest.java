@@ -41,7 +41,7 @@ class ArchitectureTest {
             "internal.callbacks",
             "internal.report",
             "internal.catalog",
-"internal.balancer",
+            "internal.balancer",
             "internal.transport",
             "internal.swim",
             "internal.config",

@@ -1,7 +1,5 @@
 package io.gossipdiscovery.integration;
 
-import org.springframework.http.HttpStatus;
-import org.springframework.cloud.gateway.filter.GlobalFilter;
 import static io.gossipdiscovery.integration.Callers.SERVICE;
 
 import io.netty.resolver.DefaultAddressResolverGroup;
@@ -18,6 +16,7 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.gateway.config.HttpClientCustomizer;
+import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.cloud.gateway.filter.factory.rewrite.RewriteFunction;
 import org.springframework.cloud.gateway.route.RouteLocator;
 import org.springframework.cloud.gateway.route.builder.RouteLocatorBuilder;
@@ -30,6 +29,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Primary;
 import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
@@ -45,9 +45,9 @@ import reactor.netty.http.client.HttpClient;
 /** The two applications of {@link Callers}. */
 final class CallerApplications {
     /** A filter of each gateway answers the requests of this tenant itself, after the load balancer has chosen. */
-static final String CACHED_TENANT = "cached";
+    static final String CACHED_TENANT = "cached";
 
-private CallerApplications() {}
+    private CallerApplications() {}
 
     /** Netty's own resolver would ask a name server. */
     static HttpClient withHostsFile(HttpClient client) {
@@ -128,8 +128,12 @@ private CallerApplications() {}
                     String.class, String.class, null, (request, body) -> body.replace("0", "zero"));
             return GatewayRouterFunctions.route(SERVICE)
                     .route(RequestPredicates.path("/http/**"), HandlerFunctions.http())
-                    .before(it -> it.path().endsWith("/modify") ? modify.apply(it) : it).filter(LoadBalancerFilterFunctions.lb(SERVICE))
- .filter((request, next) -> CACHED_TENANT.equals(request.headers().firstHeader("X-Tenant")) ? ServerResponse.ok().build() : next.handle(request))
+                    .before(it -> it.path().endsWith("/modify") ? modify.apply(it) : it)
+                    .filter(LoadBalancerFilterFunctions.lb(SERVICE))
+                    .filter((request, next) ->
+                            CACHED_TENANT.equals(request.headers().firstHeader("X-Tenant"))
+                                    ? ServerResponse.ok().build()
+                                    : next.handle(request))
                     .build();
         }
     }
@@ -170,9 +174,10 @@ private CallerApplications() {}
 
         @Bean
         GlobalFilter cache() {
-            return (exchange, chain) -> CACHED_TENANT.equals(exchange.getRequest().getHeaders().getFirst("X-Tenant"))
-                    ? Mono.fromRunnable(() -> exchange.getResponse().setStatusCode(HttpStatus.OK))
-                    : chain.filter(exchange);
+            return (exchange, chain) ->
+                    CACHED_TENANT.equals(exchange.getRequest().getHeaders().getFirst("X-Tenant"))
+                            ? Mono.fromRunnable(() -> exchange.getResponse().setStatusCode(HttpStatus.OK))
+                            : chain.filter(exchange);
         }
 
         @Bean

@@ -1,7 +1,5 @@
 package io.gossipdiscovery.integration;
 
-import io.gossipdiscovery.internal.balancer.Target;
-import java.util.concurrent.Callable;
 import static io.gossipdiscovery.integration.Callers.SERVICE;
 import static io.gossipdiscovery.integration.Http.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.integration.Callers.Caller;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.admin.GossipAdminAutoConfiguration;
 import io.gossipdiscovery.spring.bus.GossipBusAutoConfiguration;
@@ -20,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;

@@ -73,7 +73,8 @@ class ClientExceptionsTest {
     void anExceptionWithAStatusCountsAsThatStatus() {
         assertThat(ExceptionOutcome.of(new HttpClientErrorException(HttpStatus.NOT_FOUND)))
                 .isEqualTo(Outcome.CLIENT_ERROR);
-        assertThat(ExceptionOutcome.of(new HttpServerErrorException(HttpStatus.BAD_GATEWAY))).isEqualTo(Outcome.UNAVAILABLE);
+        assertThat(ExceptionOutcome.of(new HttpServerErrorException(HttpStatus.BAD_GATEWAY)))
+                .isEqualTo(Outcome.UNAVAILABLE);
     }
 
     /** Has the name of Apache's class, which is not on the classpath. */
