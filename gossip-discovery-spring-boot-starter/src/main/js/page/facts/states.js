@@ -155,7 +155,7 @@ function ejectionText(instances) {
     const ejections = instances.flatMap(it => it.ejection ?? []);
     const failures = ejections.reduce((sum, it) => sum + it.failures, 0);
     const verb = ejections[0].reason === 'REFUSED' ? 'Refused' : 'Failed';
-    return `${verb} ${countOf(failures, 'connection')} from this application, which keeps checking.`;
+    return `${verb} ${countOf(failures, 'connection')} from this application, which keeps trying.`;
 }
 
 /**

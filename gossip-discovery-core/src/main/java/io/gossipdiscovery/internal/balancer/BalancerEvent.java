@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.balancer;
 
 /**
- * A change in the decisions of a {@link PriorityBalancer} that is worth logging.
+ * A change in the decisions of a {@link Balancer} that is worth logging.
  *
  * @param kind what has changed
  * @param target the instance that the event is about

@@ -59,7 +59,7 @@ public enum Outcome {
      * Returns whether the instance has answered with a redirect or a client error, which is neither a success nor a
      * failure of the instance.
      */
-    public boolean isUnserved() {
+    public boolean isDeclined() {
         return this == REDIRECT || this == CLIENT_ERROR;
     }
 }

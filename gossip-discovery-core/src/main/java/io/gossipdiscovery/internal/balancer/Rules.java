@@ -16,8 +16,7 @@ public record Rules(boolean judgesStatuses, boolean isAdaptive, boolean avoidsUn
     /** The starter's rules, which judge silence and time. */
     public static final Rules DEFAULT = new Rules(false, true, true, Duration.ofMinutes(5));
 
-    /** The rules of the module for calls, with its default settings. */
-    public static final Rules WITH_STATUSES = new Rules(true, true, true, DEFAULT.ejectionTime);
+
 
     public Rules {
         if (ejectionTime.isNegative()) {

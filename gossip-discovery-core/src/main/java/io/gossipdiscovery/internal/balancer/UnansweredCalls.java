@@ -79,9 +79,14 @@ final class UnansweredCalls {
             callsBefore = totals.calls;
             answersBefore = totals.answers + totals.running;
         }
-        lastNanos = nowNanos;
-        callsAtLast = ++totals.calls;
-    }
+        totals.calls++;
+markLastCall(nowNanos);
+}
+
+void markLastCall(long nowNanos) {
+lastNanos = nowNanos;
+callsAtLast = totals.calls;
+}
 
     /** Returns whether the instance has answered no call since this one began. */
     boolean includes(Call<?> call) {

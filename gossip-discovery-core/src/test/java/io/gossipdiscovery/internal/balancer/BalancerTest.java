@@ -48,6 +48,7 @@ class BalancerTest {
         stock.callFor(10);
 
         assertThat(share(stock.callFor(130), 1)).isBetween(0.005, 0.01);
+assertThat(stock.events()).noneMatch(it -> it.kind() == BalancerEvent.Kind.OUTLIER_FOUND);
 
         stock.behaviors.clear();
         stock.callFor(14);

@@ -260,7 +260,7 @@ public record GossipDiscoveryProperties(
      * @param enabled Whether the load balancer also judges statuses, fails over between priorities and to the fallback,
      *     and counts calls. This needs the dependency gossip-discovery-calls. The properties 'ejection-time', 'choice' and 'fallback' need it.
      * @param ejectionTime Longest time for which the load balancer ignores an instance to which it
-     *     cannot connect. A trial call comes earlier, at least every 13 seconds while the service is busy. 0 turns this
+     *     cannot connect. It usually gets a trial call much earlier. 0 turns this
      *     off.
      * @param choice How an instance is chosen within a priority. 'adaptive' is round robin in which
      *     calls move from a failing or overloaded instance to a better one. 'round-robin' never

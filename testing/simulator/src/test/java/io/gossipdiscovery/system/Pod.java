@@ -293,7 +293,7 @@ final class Pod {
         final List<Duration> running = new ArrayList<>();
         private final Application callee;
         private final PriorityBalancer<Target> balancer =
-                new PriorityBalancer<>(it -> it, world.random.split()::nextDouble, Rules.WITH_STATUSES);
+                new PriorityBalancer<>(it -> it, world.random.split()::nextDouble, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
         private @Nullable Selection selection;
         private boolean usesFallback;
 

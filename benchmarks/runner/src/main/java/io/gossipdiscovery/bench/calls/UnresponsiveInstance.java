@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 public final class UnresponsiveInstance implements Benchmark {
     private static final Duration FAULT_TIME = Duration.ofMinutes(5);
 
-    /** Calls can time out while so many JVMs start, after which a caller passes over no instance for a minute. */
+    /** Calls can time out while so many JVMs start, which a caller remembers as an overload for a minute. */
     private static final Duration WARM_UP = Duration.ofSeconds(75);
 
     /** How long the calls are watched after the repair. */

@@ -90,16 +90,14 @@ final class HealthScore {
     void add(Call.End end, long nowNanos) {
         Outcome outcome = end.outcome();
         boolean isAnswer = end.failure() == null && !outcome.isUnanswered();
-        if (end.wasEjected()) {
-            // The ejection has kept the calls away, so the failed trials need not lower the score too.
-            if (isAnswer) {
-                restart(nowNanos);
-            }
-        } else if (outcome != Outcome.ABANDONED) {
+        if (end.hasReturned()) {
+restart(nowNanos);
+} else if (!end.wasEjected() && outcome != Outcome.ABANDONED) {
+// An ejection keeps the calls away, so its failed trials need not lower the score too.
             addFaults(end.faultsInARow(), nowNanos);
         }
         if (isAnswer && !outcome.isFault()) {
-            unservedRate += ((outcome.isUnserved() ? 1 : 0) - unservedRate) / WINDOW;
+            unservedRate += ((outcome.isDeclined() ? 1 : 0) - unservedRate) / WINDOW;
         }
     }
 

@@ -125,7 +125,7 @@ public final class PriorityBalancer<T> {
         // timeout.
         boolean isCancelled = outcome == Outcome.ABANDONED && !end.wasHanging();
         window.stopTiming(startSecond, isCancelled ? 0 : durationNanos);
-        if (outcome == Outcome.SUCCESS || outcome.isUnserved()) {
+        if (outcome == Outcome.SUCCESS || outcome.isDeclined()) {
             window.add(outcome, nowNanos);
         } else if (end.failure() != null && end.failure() != ConnectionFailure.BROKEN) {
             window.addError(Symptom.NO_CONNECTION, nowNanos);

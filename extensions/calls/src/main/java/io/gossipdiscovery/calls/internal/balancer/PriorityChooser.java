@@ -2,7 +2,6 @@ package io.gossipdiscovery.calls.internal.balancer;
 
 import io.gossipdiscovery.calls.internal.balancer.PriorityLevel.Member;
 import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Balancer.Standing;
 import io.gossipdiscovery.internal.balancer.Target;
 import java.util.Collection;
 import java.util.HashSet;
@@ -49,11 +48,11 @@ final class PriorityChooser<T> {
      * from 0 to 1, selects the level for this call.
      */
     private T choose(List<PriorityLevel<T>> all, double fraction, Collection<Target> tried, long nowNanos) {
-        List<PriorityLevel<T>> levels = withoutEjected(all, nowNanos);
+        List<PriorityLevel<T>> levels = withoutEjected(all);
         // An ejected level that ranks higher than all others needs trial calls, or it would never return.
         for (int i = 0; tried.isEmpty() && all.get(i) != levels.get(0); i++) {
             for (T it : all.get(i).instances) {
-                if (engine.standingOf(it, nowNanos) == Standing.DUE_FOR_TRIAL) {
+                if (engine.takeTrial(it, nowNanos)) {
                     return it;
                 }
             }
@@ -88,20 +87,20 @@ final class PriorityChooser<T> {
     }
 
     /** Leaves out the levels whose instances are all ejected, unless there is no other. */
-    private List<PriorityLevel<T>> withoutEjected(List<PriorityLevel<T>> levels, long nowNanos) {
-        if (levels.size() == 1) {
+    private List<PriorityLevel<T>> withoutEjected(List<PriorityLevel<T>> levels) {
+if (levels.size() == 1) {
             return levels;
         }
         List<PriorityLevel<T>> rest = levels.stream()
                 .filter(level ->
-                        level.instances.stream().anyMatch(it -> engine.standingOf(it, nowNanos) == Standing.CONNECTS))
+                        level.instances.stream().anyMatch(it -> !engine.isEjected(it)))
                 .toList();
         return rest.isEmpty() ? levels : rest;
     }
 
     /** Returns the instances of the levels that get calls, without the ejected ones unless there is no other. */
     Set<Target> called(List<PriorityLevel<T>> all, long nowNanos) {
-        List<PriorityLevel<T>> levels = withoutEjected(all, nowNanos);
+        List<PriorityLevel<T>> levels = withoutEjected(all);
         double[] shares = levels.isEmpty() ? new double[0] : TrafficSplit.of(levels, nowNanos);
         Set<Target> called = new HashSet<>();
         for (int i = 0; i < shares.length; i++) {

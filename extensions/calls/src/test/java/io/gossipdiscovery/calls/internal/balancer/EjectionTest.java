@@ -60,12 +60,36 @@ class EjectionTest {
     @Test
     void anEjectedPriorityGetsTrialsAndThenItsCallsBack() {
         stock.list(healthy("eu"), BalancerFixture.standby("us"));
-        stock.failToConnect(REFUSED, "eu");
-        assertThat(stock.call(100)).containsOnly("us");
+stock.failToConnect(REFUSED, "eu", "eu");
+assertThat(stock.call(100)).containsOnly("us");
 
         stock.callFor(ofSeconds(21));
 
         assertThat(stock.call(100)).containsOnly("eu");
+    }
+
+    @Test
+    void oneFailedConnectionCausesNoSlowStart() {
+        stock.list(healthy("eu"), BalancerFixture.standby("us"));
+        List<Call<String>> running = Stream.generate(stock::pick).limit(5).toList();
+        stock.pass(BalancerFixture.CALL_TIME);
+        stock.failToConnect(REFUSED, "eu");
+        running.forEach(it -> it.end(SUCCESS, stock.now));
+
+        stock.callFor(ofSeconds(2));
+
+        assertThat(stock.call(100)).containsOnly("eu");
+    }
+
+    @Test
+    void aPickThatStartsNoCallUsesUpATrial() {
+        stock.list(healthy("eu"), BalancerFixture.standby("us"));
+        stock.failToConnect(REFUSED, "eu");
+        stock.call(10);
+        stock.pass(ofSeconds(1));
+
+        assertThat(Stream.generate(() -> stock.balancer.pick(List.of(), stock.now).orElseThrow()).limit(100))
+                .containsOnlyOnce("eu");
     }
 
     @Test

@@ -22,7 +22,7 @@ class RestartTest {
 
     private final CatalogKeeper keeper = new CatalogKeeper();
     private final PriorityBalancer<Instance> balancer =
-            new PriorityBalancer<>(Target::of, () -> 0.5, Rules.WITH_STATUSES);
+            new PriorityBalancer<>(Target::of, () -> 0.5, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
 
     @Test
     void anInstanceIsEjectedUntilItRestarts() {
