@@ -16,8 +16,6 @@ public record Rules(boolean judgesStatuses, boolean isAdaptive, boolean avoidsUn
     /** The starter's rules, which judge silence and time. */
     public static final Rules DEFAULT = new Rules(false, true, true, Duration.ofMinutes(5));
 
-
-
     public Rules {
         if (ejectionTime.isNegative()) {
             throw new IllegalArgumentException("ejection-time is negative: " + ejectionTime);

@@ -80,13 +80,13 @@ final class UnansweredCalls {
             answersBefore = totals.answers + totals.running;
         }
         totals.calls++;
-markLastCall(nowNanos);
-}
+        markLastCall(nowNanos);
+    }
 
-void markLastCall(long nowNanos) {
-lastNanos = nowNanos;
-callsAtLast = totals.calls;
-}
+    void markLastCall(long nowNanos) {
+        lastNanos = nowNanos;
+        callsAtLast = totals.calls;
+    }
 
     /** Returns whether the instance has answered no call since this one began. */
     boolean includes(Call<?> call) {

@@ -9,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -48,11 +50,31 @@ class BalancerTest {
         stock.callFor(10);
 
         assertThat(share(stock.callFor(130), 1)).isBetween(0.005, 0.01);
-assertThat(stock.events()).noneMatch(it -> it.kind() == BalancerEvent.Kind.OUTLIER_FOUND);
+        assertThat(stock.events()).noneMatch(it -> it.kind() == BalancerEvent.Kind.OUTLIER_FOUND);
 
         stock.behaviors.clear();
         stock.callFor(14);
         assertThat(share(stock.callFor(3), 1)).isCloseTo(1 / 3.0, within(0.001));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {429, 503})
+    void aSlowInstanceHandsFewTurnsToASiblingThatRejectsThem(int status) {
+        stock = new CalledInstances(1, 2);
+        stock.callFor(10);
+        Map<Long, Integer> callsBySecond = new HashMap<>();
+        List<Call<Integer>> rejected = new ArrayList<>();
+        stock.behaviors.put(1, stock.ends(Outcome.SUCCESS, ofMillis(800)));
+        stock.behaviors.put(2, call -> {
+            boolean isOverLimit = callsBySecond.merge(stock.now / 1_000_000_000, 1, Integer::sum) > 6;
+            if (isOverLimit) {
+                rejected.add(call);
+            }
+            stock.ends(isOverLimit ? Outcome.ofHttpStatus(status) : Outcome.SUCCESS, CalledInstances.QUICK)
+                    .accept(call);
+        });
+
+        assertThat(stock.callFor(300)).hasSizeGreaterThan(50 * rejected.size());
     }
 
     private Consumer<Call<Integer>> behavior(String fault) {

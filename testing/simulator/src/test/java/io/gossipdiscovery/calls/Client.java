@@ -99,7 +99,8 @@ interface Client {
             this.rule = rule;
             this.zone = zone;
             this.timeline = timeline;
-            balancer = new PriorityBalancer<>(Endpoint::target, dice::fraction, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
+            balancer = new PriorityBalancer<>(
+                    Endpoint::target, dice::fraction, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
         }
 
         @Override

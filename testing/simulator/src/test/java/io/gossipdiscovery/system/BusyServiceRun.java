@@ -223,7 +223,8 @@ final class BusyServiceRun {
         Client(NodeProcess process, Dice dice) {
             this.process = process;
             this.dice = dice;
-            balancer = new PriorityBalancer<>(it -> it, dice.split()::fraction, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
+            balancer = new PriorityBalancer<>(
+                    it -> it, dice.split()::fraction, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
             roundRobin = new RoundRobinCaller(process, Platform.ORDERS);
             process.answers.add(policy == Policy.BALANCER ? new NamedBalancer(Platform.ORDERS, balancer) : roundRobin);
         }

@@ -292,8 +292,8 @@ final class Pod {
         final List<Attempt> log = new ArrayList<>();
         final List<Duration> running = new ArrayList<>();
         private final Application callee;
-        private final PriorityBalancer<Target> balancer =
-                new PriorityBalancer<>(it -> it, world.random.split()::nextDouble, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
+        private final PriorityBalancer<Target> balancer = new PriorityBalancer<>(
+                it -> it, world.random.split()::nextDouble, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
         private @Nullable Selection selection;
         private boolean usesFallback;
 

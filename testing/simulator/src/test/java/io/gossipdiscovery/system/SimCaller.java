@@ -44,7 +44,9 @@ final class SimCaller {
         tracker = new ProblemTracker(process.callers());
         for (String service : services) {
             PriorityBalancer<CatalogEntry> balancer = new PriorityBalancer<>(
-                    it -> Target.of(it.instance()), world.random.split()::nextDouble, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
+                    it -> Target.of(it.instance()),
+                    world.random.split()::nextDouble,
+                    new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
             balancers.put(service, balancer);
             process.callers().add(new NamedBalancer(service, balancer));
         }

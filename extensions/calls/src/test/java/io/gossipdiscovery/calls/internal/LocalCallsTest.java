@@ -169,8 +169,8 @@ class LocalCallsTest {
     }
 
     private PriorityBalancer<String> add(String service, String... hosts) {
-        PriorityBalancer<String> balancer =
-                new PriorityBalancer<>(host -> new Target(host, 80), () -> 0.5, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
+        PriorityBalancer<String> balancer = new PriorityBalancer<>(
+                host -> new Target(host, 80), () -> 0.5, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
         balancer.update(
                 Stream.of(hosts).map(it -> Candidate.of(it, Priority.HEALTHY)).toList(), now);
         balancers.add(new NamedBalancer(service, balancer));

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchException;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.applications.Applications;
@@ -55,15 +56,16 @@ class CallMetersTest {
         ConfigurableApplicationContext shop = applications.start("shop", EXPOSED);
         LoadBalancerClient loadBalancer = shop.getBean(LoadBalancerClient.class);
 
-        IntStream.rangeClosed(0, MAX_UNKNOWN_NAMES).forEach(it -> loadBalancer.choose("scan-" + it));
-        loadBalancer.choose("shop");
+        IntStream.rangeClosed(0, MAX_UNKNOWN_NAMES)
+                .forEach(it -> catchException(() -> loadBalancer.execute("scan-" + it, any -> "")));
+        catchException(() -> loadBalancer.execute("shop", any -> ""));
 
         assertThat(get(shop, "prometheus").lines().filter(it -> it.startsWith("gossip_retries_total{")))
                 .hasSize(MAX_UNKNOWN_NAMES + 1)
                 .anyMatch(it -> it.contains("gossip_service=\"shop\""));
         assertThat(get(shop, "prometheus").lines().filter(it -> it.startsWith("gossip_calls_total{")))
                 .hasSize(4 * (MAX_UNKNOWN_NAMES + 2))
-                .allMatch(it -> it.endsWith(" 0.0"))
+                .allMatch(it -> it.contains("outcome=\"error\"") || it.endsWith(" 0.0"))
                 .anyMatch(it -> it.contains("other services"));
     }
 
@@ -108,7 +110,7 @@ class CallMetersTest {
 
             assertThat(calls(shop, "stock", "success")).isEqualTo(round);
             assertThat(calls(shop, "stock", "client_error")).isEqualTo(round);
-            assertThat(calls(shop, "stock", "error")).isEqualTo(3 * round);
+            assertThat(calls(shop, "stock", "error")).isEqualTo(4 * round);
         }
     }
 

@@ -91,9 +91,9 @@ final class HealthScore {
         Outcome outcome = end.outcome();
         boolean isAnswer = end.failure() == null && !outcome.isUnanswered();
         if (end.hasReturned()) {
-restart(nowNanos);
-} else if (!end.wasEjected() && outcome != Outcome.ABANDONED) {
-// An ejection keeps the calls away, so its failed trials need not lower the score too.
+            restart(nowNanos);
+        } else if (!end.wasEjected() && outcome != Outcome.ABANDONED) {
+            // An ejection keeps the calls away, so its failed trials need not lower the score too.
             addFaults(end.faultsInARow(), nowNanos);
         }
         if (isAnswer && !outcome.isFault()) {

@@ -88,12 +88,11 @@ final class PriorityChooser<T> {
 
     /** Leaves out the levels whose instances are all ejected, unless there is no other. */
     private List<PriorityLevel<T>> withoutEjected(List<PriorityLevel<T>> levels) {
-if (levels.size() == 1) {
+        if (levels.size() == 1) {
             return levels;
         }
         List<PriorityLevel<T>> rest = levels.stream()
-                .filter(level ->
-                        level.instances.stream().anyMatch(it -> !engine.isEjected(it)))
+                .filter(level -> level.instances.stream().anyMatch(it -> !engine.isEjected(it)))
                 .toList();
         return rest.isEmpty() ? levels : rest;
     }

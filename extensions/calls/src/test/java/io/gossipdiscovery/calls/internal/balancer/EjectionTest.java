@@ -60,8 +60,8 @@ class EjectionTest {
     @Test
     void anEjectedPriorityGetsTrialsAndThenItsCallsBack() {
         stock.list(healthy("eu"), BalancerFixture.standby("us"));
-stock.failToConnect(REFUSED, "eu", "eu");
-assertThat(stock.call(100)).containsOnly("us");
+        stock.failToConnect(REFUSED, "eu", "eu");
+        assertThat(stock.call(100)).containsOnly("us");
 
         stock.callFor(ofSeconds(21));
 
@@ -88,7 +88,9 @@ assertThat(stock.call(100)).containsOnly("us");
         stock.call(10);
         stock.pass(ofSeconds(1));
 
-        assertThat(Stream.generate(() -> stock.balancer.pick(List.of(), stock.now).orElseThrow()).limit(100))
+        assertThat(Stream.generate(
+                                () -> stock.balancer.pick(List.of(), stock.now).orElseThrow())
+                        .limit(100))
                 .containsOnlyOnce("eu");
     }
 

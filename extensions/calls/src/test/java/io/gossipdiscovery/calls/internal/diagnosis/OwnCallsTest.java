@@ -51,8 +51,8 @@ class OwnCallsTest {
 
     private final List<NamedBalancer> balancers = new ArrayList<>();
     private final ProblemTracker tracker = new ProblemTracker(balancers);
-    private final PriorityBalancer<Instance> balancer =
-            new PriorityBalancer<>(Target::of, new Random(1)::nextDouble, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
+    private final PriorityBalancer<Instance> balancer = new PriorityBalancer<>(
+            Target::of, new Random(1)::nextDouble, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
     private final Subscription watch = watch("orders", balancer);
     private final Router router = Router.create();
     private final Map<Integer, Member> members = new TreeMap<>();

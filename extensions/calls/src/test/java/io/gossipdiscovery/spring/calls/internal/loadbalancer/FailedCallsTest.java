@@ -301,7 +301,7 @@ class FailedCallsTest {
     void aSlowCallerDoesNotEjectAnInstanceThatAnswersOtherCalls() {
         LoadBalancerClient client = once.getBean(LoadBalancerClient.class);
         assertThat(callable(once)).hasSize(2);
-        providers.get(0).stopServing(); // a check would fail
+
         LoadBalancerRequest<Object> slow = instance -> {
             client.execute(service, instance, other -> "answer");
             throw new HttpConnectTimeoutException("");
@@ -327,7 +327,9 @@ class FailedCallsTest {
             awaitListed(once, 4);
 
             fail(busy, new HttpConnectTimeoutException(""));
+            fail(busy, new HttpConnectTimeoutException(""));
             await().atMost(LIMIT).until(() -> isEjected(once, busy));
+            fail(refusing, new ConnectException("Connection refused"));
             fail(refusing, new ConnectException("Connection refused"));
 
             await().atMost(LIMIT)
@@ -343,6 +345,7 @@ class FailedCallsTest {
         owner.register(secure);
         awaitListed(once, 3);
 
+        fail(secure, new SSLHandshakeException("No name matches"));
         fail(secure, new SSLHandshakeException("No name matches"));
 
         await().atMost(LIMIT)
@@ -371,8 +374,12 @@ class FailedCallsTest {
         await().atMost(LIMIT).until(() -> listed(context).size() == count);
     }
 
+    /** Keeps calling, because it takes the failure of a trial to confirm an ejection. */
     private void awaitEjected(ConfigurableApplicationContext context, int provider) {
-        await().atMost(LIMIT).until(() -> isEjected(context, provider));
+        await().atMost(LIMIT).until(() -> {
+            failedOf(context, Caller.REST_CLIENT);
+            return isEjected(context, provider);
+        });
     }
 
     private boolean isEjected(ConfigurableApplicationContext context, int provider) {

@@ -204,8 +204,10 @@ class FallbackCallsTest {
 
         assertThat(call(withClosedFallback)).isEqualTo("pod");
         var balancer = balancer(withClosedFallback).balancer();
-        await().atMost(LIMIT)
-                .until(() -> !balancer.snapshot(System.nanoTime()).ejections().isEmpty());
+        await().atMost(LIMIT).until(() -> {
+            assertThat(call(withClosedFallback)).isEqualTo("pod");
+            return !balancer.snapshot(System.nanoTime()).ejections().isEmpty();
+        });
         assertThat(call(withClosedFallback)).isEqualTo("pod");
     }
 
@@ -383,9 +385,10 @@ class FallbackCallsTest {
 
             assertThat(Stream.generate(() -> call(retrying)).limit(3)).containsOnly("platform");
 
-            await().atMost(LIMIT).until(() -> count.applyAsDouble("gossip.ejections") == 1);
             assertThat(count.applyAsDouble("gossip.retries")).isEqualTo(1);
             assertThat(count.applyAsDouble("gossip.fallback.calls")).isEqualTo(3);
+            await().atMost(LIMIT)
+                    .until(() -> call(retrying).equals("platform") && count.applyAsDouble("gossip.ejections") == 1);
         }
     }
 

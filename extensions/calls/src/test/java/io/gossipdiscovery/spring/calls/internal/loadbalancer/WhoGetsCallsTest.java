@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import io.gossipdiscovery.applications.Applications;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.internal.config.NodeConfig;
@@ -15,8 +16,7 @@ import io.gossipdiscovery.spring.discovery.InstanceFilter;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +94,7 @@ class WhoGetsCallsTest {
         up.stopServing();
 
         assertThat(answered(caller, Caller.REST_CLIENT)).isEqualTo(CALLS - 1);
-        await().atMost(LIMIT).until(() -> ejections() == 1);
+        awaitEjections(1);
         assertThat(shownAsCalled()).containsExactly("draining");
     }
 
@@ -135,19 +135,27 @@ class WhoGetsCallsTest {
     }
 
     @Test
-    void ejectedInstancesGetCallsAgainOnceTheyAcceptConnections() throws IOException {
+    void ejectedInstancesGetCallsAgainOnceTheyAnswer() throws IOException {
         provider("steady");
         List<Provider> failing = List.of(provider("a"), provider("b"), provider("c"));
         failing.forEach(Provider::stopServing);
         await().atMost(LIMIT).until(() -> answered(caller, Caller.REST_CLIENT) == CALLS);
-        await().atMost(LIMIT).until(() -> ejections() == 3);
+        awaitEjections(3);
 
         for (Provider provider : failing) {
-            started.add(new ServerSocket(provider.instance.port(), 50, InetAddress.getLoopbackAddress()));
+            HttpServer again = HttpServer.create(new InetSocketAddress("127.0.0.1", provider.instance.port()), 0);
+            again.createContext("/", exchange -> {
+                exchange.sendResponseHeaders(204, -1);
+                exchange.close();
+            });
+            again.start();
+            started.add(() -> again.stop(0));
         }
 
+        await().atMost(LIMIT)
+                .until(() -> answered(caller, Caller.REST_CLIENT) == CALLS
+                        && shownAsCalled().size() == 4);
         await().atMost(LIMIT).until(() -> chosen().size() == 4);
-        assertThat(shownAsCalled()).hasSize(4);
     }
 
     @ParameterizedTest
@@ -228,6 +236,11 @@ class WhoGetsCallsTest {
                         .filter(it -> it.callable())
                         .map(it -> it.id())
                         .toList();
+    }
+
+    /** Keeps calling, because it takes the failure of a trial to confirm an ejection. */
+    private void awaitEjections(int count) {
+        await().atMost(LIMIT).until(() -> answered(caller, Caller.REST_CLIENT) > 0 && ejections() == count);
     }
 
     private long ejections() {
