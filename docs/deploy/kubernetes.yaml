@@ -14,7 +14,7 @@ spec:
     metadata:
       labels:
         app: orders
-        gossip-cluster: shop
+        gossip-cluster: shop    # a pod in client mode gets the label gossip-client instead
     spec:
       # Must be longer than preStop (5 s), drain (2 s), Spring's shutdown (30 s) and leaving (3 s) together.
       terminationGracePeriodSeconds: 45

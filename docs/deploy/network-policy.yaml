@@ -13,7 +13,7 @@ spec:
       gossip-cluster: shop
   policyTypes: [Ingress]
   ingress:
-    # Gossip, from any namespace. Label a pod that only runs the command line with gossip-client, because starting pods would try to join it otherwise.
+    # Gossip, from any namespace. Label a pod that runs a client or the command line with gossip-client, because starting pods would try to join it otherwise.
     - from:
         - namespaceSelector: {}
           podSelector:

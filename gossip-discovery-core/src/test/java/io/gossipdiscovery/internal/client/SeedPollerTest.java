@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.join.JoinFacts.Fact;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.node.Nodes;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
@@ -39,7 +38,7 @@ class SeedPollerTest {
         SeedPoller client = new SeedPoller(config, Seeds.parse(config.seeds()));
         client.start();
         try {
-            await().atMost(LIMIT).until(() -> client.join().facts().is(Fact.REJECTED));
+            await().atMost(LIMIT).until(() -> client.join().facts(true).isRejected());
             CompletableFuture<List<String>> services = servicesOnceAccepted(client);
 
             Files.writeString(file, key);
@@ -53,7 +52,7 @@ class SeedPollerTest {
     /** Looks at each change on the thread that signals it, so that no state goes unseen. */
     private static CompletableFuture<List<String>> servicesOnceAccepted(SeedPoller client) {
         CompletableFuture<Void> change = client.join().nextChange();
-        return client.join().facts().is(Fact.REJECTED)
+        return client.join().facts(true).isRejected()
                 ? change.thenCompose(any -> servicesOnceAccepted(client))
                 : CompletableFuture.completedFuture(client.status().catalog().services());
     }

@@ -10,7 +10,6 @@ import io.gossipdiscovery.internal.config.DefaultSeeds;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.config.SettingName;
-import io.gossipdiscovery.internal.join.JoinFacts.Fact;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
@@ -66,7 +65,7 @@ class JoinProblemTest {
         assertThat(seed.counters().snapshot().get("rejected." + counter)).isPositive();
         assertThat(seed.counters().snapshot().get("rejected.corrupt")).isZero();
         assertThat(later(seed)).isEmpty();
-        assertThat(node.join().facts().is(Fact.REJECTED)).isTrue();
+        assertThat(node.join().facts(true).isRejected()).isTrue();
     }
 
     @Test
@@ -96,7 +95,10 @@ class JoinProblemTest {
         assertThat(problem.severity()).isEqualTo(Problem.Severity.WARNING);
         assertThat(problem.detail())
                 .contains("may belong to another user", "To share a cluster, set the same security.key");
-        assertThat(node.join().facts().is(Fact.REJECTED)).isFalse();
+        assertThat(node.join().facts(true).isRejected())
+                .as("if it may be the first")
+                .isFalse();
+        assertThat(node.join().facts(false).isRejected()).isTrue();
         assertThat(node.members()).hasSize(1);
     }
 
@@ -132,7 +134,7 @@ class JoinProblemTest {
         Node node = start(CONFIG.seeds(GONE), seeds::get);
         seeds.set(List.of(address(node)));
 
-        await("the node is a seed").until(() -> node.join().facts().is(Fact.IS_SEED));
+        await("the node is a seed").until(() -> node.join().isSeed());
 
         assertThat(later(node).orElseThrow().detail()).contains("normal for the first node");
     }

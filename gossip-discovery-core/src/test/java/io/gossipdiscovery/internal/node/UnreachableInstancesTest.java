@@ -22,8 +22,8 @@ class UnreachableInstancesTest {
         Nodes.awaitListed(cart, "stock", "1", "2");
         assertThat(stock.diagnostics().unreachableInstances()).isEmpty();
 
-        cart.callers().reportUnreachable(stock.self(), Instance.of("stock", "9", "1.2.3.4", 5));
-        cart.callers().reportUnreachable(stock.self(), wrong);
+        cart.reportUnreachable(stock.self(), Instance.of("stock", "9", "1.2.3.4", 5));
+        cart.reportUnreachable(stock.self(), wrong);
         await("stock knows")
                 .until(() -> !stock.diagnostics().unreachableInstances().isEmpty());
         assertThat(stock.diagnostics().unreachableInstances()).containsExactly(wrong);

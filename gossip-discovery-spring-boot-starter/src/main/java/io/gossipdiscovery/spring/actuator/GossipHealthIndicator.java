@@ -23,7 +23,7 @@ import org.springframework.boot.health.contributor.Status;
 
 /**
  * Reports the node's health. A node without peers is {@code UP}, because the first node of a
- * cluster starts alone. A node that has failed or makes no progress is {@code DOWN}. Thread-safe.
+ * cluster starts alone. While the start waits for other nodes, it is {@code OUT_OF_SERVICE}. A node that has failed or makes no progress is {@code DOWN}. Thread-safe.
  *
  * @since 0.1.0
  */
@@ -60,8 +60,9 @@ public final class GossipHealthIndicator implements HealthIndicator, AopInfrastr
         Health.Builder health = running.diagnostics()
                 .failure()
                 .map(reason -> Health.down().withDetail("reason", reason))
-                .orElseGet(() -> Health.status(running.diagnostics().isIsolated() ? isolated : Status.UP));
-        join.reasonToWait().ifPresent(it -> health.withDetail("notReady", it));
+                .orElseGet(() -> join.reasonToWait()
+                        .map(it -> Health.outOfService().withDetail("notReady", it))
+                        .orElseGet(() -> Health.status(diagnostics.isIsolated() ? isolated : Status.UP)));
         if (running.calls().isPresent()) { // without that module, an empty list would suggest that somebody has checked
             health.withDetail("unreachableInstances", unreachable(running));
         }

@@ -7,11 +7,12 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.integration.Callers.Caller;
-import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.ServiceBalancers;
+import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.net.URI;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 
@@ -93,12 +95,12 @@ class ConnectionFaultsTest {
 
         assertThat(Stream.generate(() -> caller.succeeds("http", "GET", "")).limit(4))
                 .containsOnlyOnce(false);
-        until(() -> isEjected(caller, setup.faulty));
+        until(() -> balancer(caller).engine().isEjected(new GossipServiceInstance(setup.faulty)));
     }
 
     @ParameterizedTest(name = "{0}, {1}")
     @MethodSource("redirects")
-    void aRedirectEjectsNobody(String client, Fault fault) throws IOException {
+    void oneFailedRedirectIsNotReportedAsAnEjection(String client, Fault fault) throws IOException {
         Caller caller = once.byName.get(client);
         for (String method : List.of("POST", "GET")) {
             Setup setup = setUp(caller, fault);
@@ -107,8 +109,9 @@ class ConnectionFaultsTest {
             caller.succeeds("http", method, "");
 
             assertThat(setup.first.arrivals).isNotEmpty();
-            until(() -> isEjected(caller, setup.faulty) || callable(caller) == 2);
-            assertThat(isEjected(caller, setup.faulty)).as(method).isFalse();
+            assertThat(balancer(caller).snapshot(System.nanoTime()).ejections())
+                    .as(method)
+                    .isEmpty();
         }
     }
 
@@ -238,13 +241,12 @@ class ConnectionFaultsTest {
                 .size();
     }
 
-    private static boolean isEjected(Caller caller, Instance instance) {
+    private static PriorityBalancer<ServiceInstance> balancer(Caller caller) {
         return caller.application()
                 .getBean(ServiceBalancers.class)
                 .balancer(SERVICE)
-                .map(it -> it.balancer().snapshot(System.nanoTime()).ejections())
-                .filter(it -> it.containsKey(Target.of(instance)))
-                .isPresent();
+                .orElseThrow()
+                .balancer();
     }
 
     private static Instance instance(int id, Backend backend) {

@@ -142,9 +142,8 @@ class FailoverByCallsTest {
                 int arrived = i;
                 until(() -> healthy.arrivals.size() + spare.arrivals.size() == arrived);
             }
-            int ended = i;
             until(() ->
-                    !spare.arrivals.isEmpty() || statistics(gateway, healthy).calls() == ended);
+                    !spare.arrivals.isEmpty() || statistics(gateway, healthy).running() == 0);
         }
 
         assertThat(spare.arrivals).isEmpty();
@@ -169,8 +168,10 @@ class FailoverByCallsTest {
             }
         }
 
-        assertThat(statistics(caller.application(), healthy).calls()).isGreaterThan(FAULTS);
-        assertThat(statistics(caller.application(), spare).calls()).isZero();
+        assertThat(Stream.generate(() -> caller.succeeds("http", "POST", "well-formed"))
+                        .limit(CALLS))
+                .containsOnly(true);
+        assertThat(spare.arrivals).isEmpty();
     }
 
     Stream<String> servletGateways() {

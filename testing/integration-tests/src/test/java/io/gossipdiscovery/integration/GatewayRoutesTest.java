@@ -26,6 +26,7 @@ class GatewayRoutesTest {
             List.of("401", "0", "Query=everything"),
             List.of("403", "0", "Path=/orders/admin/**"),
             List.of("405", "0", "Path=/orders/port", "Method=DELETE"),
+            List.of("407", "0", "Path=/orders/port", "Query=closed"),
             List.of("406", "0", "Path=/*/secret/**"),
             List.of("408", "0", "Path=/orders/canary", "Weight=canary,1"),
             List.of("409", "5", "Path=/orders/late"),
@@ -45,6 +46,14 @@ class GatewayRoutesTest {
             assertThat(status(gateway, "/orders/admin/users")).isEqualTo(403);
             assertThat(status(gateway, "/orders/admin/users?everything")).isEqualTo(403);
             assertThat(status(gateway, "/orders/actuator/env")).isEqualTo(414);
+            assertThat(status(gateway, "/orders//port")).isEqualTo(200);
+            // The service has this path, and an own route covers it.
+            for (String path :
+                    List.of("//port", "///port", "/./port", "/x/../port", "/%2e/port", "/;x/port", "//p%6frt")) {
+                assertThat(status(gateway, "/orders" + path + "?closed"))
+                        .as(path)
+                        .isEqualTo(404);
+            }
             for (String path : List.of(
                     "/orders/admin/users",
                     "/unknown/actuator/env",

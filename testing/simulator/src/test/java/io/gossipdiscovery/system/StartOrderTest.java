@@ -39,7 +39,7 @@ class StartOrderTest {
                     run.runUpTo(run.random.nextBoolean() ? 2 : 50);
                     all.add(run.start(machine));
                 }
-                run.cluster.runFor(SETTLING);
+                run.cluster.runFor(SETTLING.plus(waitOfFirst(form)));
 
                 assertThat(run.applications.values())
                         .as("seed %d", seed)
@@ -59,9 +59,26 @@ class StartOrderTest {
         Startup run = new Startup(form, 1, Set.of());
         Application seed = run.start(0);
 
-        run.cluster.runFor(Duration.ofSeconds(31));
+        run.cluster.runFor(waitOfFirst(form).plusSeconds(31));
 
         assertThat(seed).matches(it -> it.isReady);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ONE_ADDRESS", "ADDRESSES", "HOSTS", "LOAD_BALANCER"})
+    void anApplicationThatIsNoSeedWaitsForOneFor15Minutes(Form form) {
+        Startup run = new Startup(form, 1, Set.of());
+        Application application = run.start(3);
+
+        run.cluster.runFor(Duration.ofSeconds(899));
+        assertThat(application).matches(it -> !it.isReady);
+        run.cluster.runFor(Duration.ofSeconds(3));
+        assertThat(application).matches(it -> it.isReady);
+    }
+
+    /** A seed that never meets itself cannot know that it is one. */
+    private static Duration waitOfFirst(Form form) {
+        return Duration.ofMinutes(form == Form.LOAD_BALANCER_OF_READY || form == Form.NAT ? 15 : 0);
     }
 
     @ParameterizedTest
@@ -78,7 +95,7 @@ class StartOrderTest {
             }
             run.cluster.runFor(SETTLING);
             run.start(4);
-            run.cluster.runFor(SETTLING);
+            run.cluster.runFor(SETTLING.plusMinutes(15));
 
             assertThat(run.applications.values())
                     .as("seed %d", seed)

@@ -25,7 +25,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Applications that start with the real protocol, monitor and gate, and one form of seed. Machines 0 and 1 run the seeds. */
 final class Startup {
@@ -34,7 +33,7 @@ final class Startup {
     static final int MACHINES = 6;
 
     private static final Address BALANCER = Address.of("10.9.0.1", 7946);
-    private static final JoinGate GATE = new JoinGate(Duration.ofSeconds(30), false, false, false, true);
+    private static final JoinGate GATE = new JoinGate(Duration.ofSeconds(30), false, false, true);
 
     /** How the applications name their seeds. */
     enum Form {
@@ -42,6 +41,10 @@ final class Startup {
         ADDRESSES,
         HOSTS,
         LOAD_BALANCER,
+        /** A load balancer that leads only to the seeds that are ready. */
+        LOAD_BALANCER_OF_READY,
+        /** The public address of the only seed, whose NAT does not lead it to itself. */
+        NAT,
         /** A name for the seeds that run. */
         NAME,
         /** A name for the seeds that are ready. */
@@ -104,7 +107,7 @@ final class Startup {
             case ONE_ADDRESS -> () -> fixed.subList(0, 1);
             case ADDRESSES -> () -> fixed;
             case HOSTS -> Seeds.parse(fixed.stream().map(Address::host).toList());
-            case LOAD_BALANCER -> () -> List.of(BALANCER);
+            case LOAD_BALANCER, LOAD_BALANCER_OF_READY, NAT -> () -> List.of(BALANCER);
             case NAME -> () -> addresses(it -> it.isSeed());
             case NAME_OF_READY -> () -> addresses(it -> it.isSeed() && it.isReady);
             case READY_SEEDS -> () -> addresses(any -> true);
@@ -113,10 +116,10 @@ final class Startup {
     }
 
     /** Returns the application at which a connection to an address arrives. */
-    private Optional<Application> route(Address address) {
+    private Optional<Application> route(Address address, Application from) {
         List<Application> all = applications.values().stream()
                 .filter(it -> address.equals(BALANCER)
-                        ? it.isSeed()
+                        ? it.isTargetFor(from)
                         : it.node.address().equals(address))
                 .toList();
         return all.isEmpty() ? Optional.empty() : Optional.of(all.get(Math.floorMod(turn++, all.size())));
@@ -132,7 +135,7 @@ final class Startup {
 
         private final Instance instance;
         private final Duration contextTime = Duration.ofMillis(random.nextInt(100, 10_000));
-        private @Nullable Duration doubtedAt;
+        private boolean isWaiting;
 
         private Application(int machine) {
             node = cluster.node(machine);
@@ -150,7 +153,11 @@ final class Startup {
         }
 
         boolean isSeed() {
-            return node.index() < (form == Form.ONE_ADDRESS ? 1 : SEEDS);
+            return node.index() < (form == Form.ONE_ADDRESS || form == Form.NAT ? 1 : SEEDS);
+        }
+
+        private boolean isTargetFor(Application from) {
+            return isSeed() && (form != Form.LOAD_BALANCER_OF_READY || isReady) && !(form == Form.NAT && equals(from));
         }
 
         private void later(long millis, Runnable task) {
@@ -168,21 +175,21 @@ final class Startup {
                     node.hasViewOfPeer(),
                     members().stream().skip(1).map(it -> it.id().address()).toList());
             join.refresh();
+            if (form == Form.LOAD_BALANCER_OF_READY || form == Form.NAT) {
+                seedsFound(List.of(BALANCER));
+            }
             if (!isReady && join.elapsed().compareTo(contextTime) >= 0) {
                 askGate();
             }
-            later(isReady ? 1000 : 100, this::step);
+            later(isReady || join.elapsed().compareTo(Duration.ofMinutes(1)) > 0 ? 1000 : 100, this::step);
         }
 
         private void askGate() {
-            Duration now = join.elapsed();
-            if (doubtedAt == null) {
+            if (!isWaiting) {
                 join.beginWait(form == Form.READY_SEEDS ? List.of("ready.example:7946") : List.of(), false);
-                doubtedAt = now;
+                isWaiting = true;
             }
-            Optional<JoinGate.Reason> reason = GATE.reasonToWait(join.facts(), now, now.minus(doubtedAt));
-            doubtedAt = reason.filter(JoinGate.Reason::castsDoubtOnDns).isPresent() ? now : doubtedAt;
-            if (reason.isPresent()) {
+            if (GATE.reasonToWait(join.facts(false), join.elapsed()).isPresent()) {
                 join.refreshForWait();
             } else {
                 isReady = true;
@@ -210,7 +217,7 @@ final class Startup {
         @Override
         public void seedsFound(List<Address> seeds) {
             Stream<Address> targets =
-                    seeds.contains(BALANCER) ? addresses(Application::isSeed).stream() : seeds.stream();
+                    seeds.contains(BALANCER) ? addresses(it -> it.isTargetFor(this)).stream() : seeds.stream();
             cluster.setSeeds(
                     node.index(),
                     targets.mapToInt(it -> SimAddresses.node(it, MACHINES))
@@ -230,7 +237,7 @@ final class Startup {
 
         @Override
         public SeedAnswer ask(Address seed) {
-            Application other = route(seed).orElse(null);
+            Application other = route(seed, this).orElse(null);
             if (other == null) {
                 int machine = SimAddresses.node(seed.withPort(node.address().port()), MACHINES);
                 boolean isUp = machine == SimAddresses.UNKNOWN
@@ -247,7 +254,7 @@ final class Startup {
 
         @Override
         public String toString() {
-            return "machine " + node.index() + " " + join.facts();
+            return "machine " + node.index() + " " + join.facts(false);
         }
     }
 }

@@ -48,7 +48,7 @@ class BeyondLoopbackTest {
         SeedSource both = () -> List.of(Address.parse("10.0.0.2:7946"), Address.parse("10.0.0.3:7946"));
         node = new NodeLifecycle(
                 plain.bind("10.0.0.1", 7946), Duration.ZERO, LONG_TIMEOUT, it -> network.start(it, both));
-        FutureTask<Catalog> lookUp = new FutureTask<>(() -> node.awaitCatalog("stock"));
+        FutureTask<Catalog> lookUp = new FutureTask<>(() -> node.awaitCatalog());
         Thread thread = new Thread(lookUp);
 
         try (GossipDiscovery fresh = network.start(plain.bind("10.0.0.2", 7946))) {
@@ -66,7 +66,7 @@ class BeyondLoopbackTest {
                     .count()
                     .subscribeOn(Schedulers.single())
                     .toFuture();
-            assertThat(node.isCatalogReady(null)).isFalse();
+            assertThat(node.isCatalogReady()).isFalse();
             thread.start();
             await().atMost(LIMIT).until(() -> thread.getState() == Thread.State.TIMED_WAITING);
 

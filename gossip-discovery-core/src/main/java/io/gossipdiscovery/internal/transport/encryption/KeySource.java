@@ -33,7 +33,7 @@ public final class KeySource {
     public KeySource(NodeConfig config) {
         this.config = config;
         Optional<String> userKey = config.security().usesUserKey()
-                ? UserKey.in(System.getProperty("user.home")).map(Path::toString)
+                ? UserKey.in(System.getProperty("user.home"), config).map(Path::toString)
                 : Optional.empty();
         String location = userKey.orElse(config.security().keyFile());
         place = userKey.orElse(location.isBlank() ? config.name(KEY) : "the file in " + config.name(KEY_FILE));
@@ -91,6 +91,19 @@ public final class KeySource {
     }
 
     private KeyRing parse() {
+        try {
+            return parseTexts();
+        } catch (IllegalArgumentException e) {
+            throw config.security().usesUserKey()
+                    ? new IllegalArgumentException(
+                            "The file %s has no valid key, or belongs to another user. Delete it, and restart this user's applications, which create a new one."
+                                    .formatted(place),
+                            e)
+                    : e;
+        }
+    }
+
+    private KeyRing parseTexts() {
         latest = texts();
         KeyRing keys;
         try {
@@ -162,8 +175,11 @@ public final class KeySource {
     }
 
     private List<String> texts() {
-        return file == null
-                ? config.security().keys()
-                : file.readPrivate().lines().toList();
+        if (file != null) {
+            return file.readPrivate().lines().toList();
+        }
+        return config.security().usesUserKey()
+                ? List.of(UserKey.OF_JVM)
+                : config.security().keys();
     }
 }

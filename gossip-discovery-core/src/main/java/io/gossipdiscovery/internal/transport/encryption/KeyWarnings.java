@@ -75,7 +75,8 @@ public final class KeyWarnings {
             return "it does not encrypt its packets. Give it the key of the cluster";
         }
         if (ownKey == 0) {
-            return "it encrypts its packets, but this node has no key. Set " + key + " here";
+            return "it encrypts its packets, but this node has no key. Set " + key + " here, or use "
+                    + config.name(NO_ENCRYPTION) + " in all applications or in none";
         }
         return "it encrypts with another key (its id is "
                 + EncryptionKey.text(otherKey)

@@ -51,7 +51,7 @@ public record BalancerLog(String service, CallingNode node) {
         ifMember(entry, (member, it) -> {
             addToHistory(member, it, HistoryEntry.Kind.EJECTED, failure.name());
             if (failure != ConnectionFailure.TIMED_OUT) {
-                member.callers().reportUnreachable(it.node(), it.instance());
+                member.reportUnreachable(it.node(), it.instance());
             }
         });
     }

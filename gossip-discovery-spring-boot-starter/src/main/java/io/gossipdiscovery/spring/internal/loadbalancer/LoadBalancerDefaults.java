@@ -23,8 +23,7 @@ import org.springframework.util.StringUtils;
  *
  * <ul>
  *   <li>Its cache is off, because it would return stopped instances for up to 35 seconds.
- *   <li>Its health checks fetch the instances every second, which is within the default drain. They would otherwise keep
- *       their first list for ever.
+ *   <li>Its health checks fetch the instances again, because they would otherwise keep their first list for ever.
  *   <li>If only one of {@code gossip.discovery.zone} and {@code spring.cloud.loadbalancer.zone} is
  *       set, the other one gets its value.
  * </ul>
@@ -46,7 +45,7 @@ public final class LoadBalancerDefaults implements EnvironmentPostProcessor, Ord
         Map<String, Object> defaults = new HashMap<>();
         defaults.put(CACHE, false);
         defaults.put("spring.cloud.loadbalancer.health-check.refetch-instances", true);
-        defaults.put("spring.cloud.loadbalancer.health-check.refetch-instances-interval", "1s");
+
         copy(environment, OWN_ZONE, CALLER_ZONE, defaults);
         copy(environment, CALLER_ZONE, OWN_ZONE, defaults);
         environment.getPropertySources().addLast(new MapPropertySource(SOURCE, defaults));

@@ -1,7 +1,11 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.springframework.cloud.gateway.handler.AsyncPredicate;
 import org.springframework.cloud.gateway.handler.predicate.PathRoutePredicateFactory;
@@ -9,7 +13,10 @@ import org.springframework.cloud.gateway.route.CachingRouteLocator;
 import org.springframework.cloud.gateway.route.Route;
 import org.springframework.cloud.gateway.route.RouteLocator;
 import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
+import org.springframework.util.StringUtils;
 import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.ServerWebExchangeDecorator;
+import org.springframework.web.util.UriUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -65,10 +72,33 @@ public final class OwnRoutesFirst {
 
     private Mono<Boolean> matchesNoOwnRoute(ServerWebExchange exchange) {
         exchange.getAttributes().put(LOCATED_URI, exchange.getRequest().getURI());
+        List<ServerWebExchange> forms = formsOf(exchange);
         return cached.getRoutes()
                 .filter(it -> !it.getId().startsWith(locatorPrefix) && !isCatchAll(it))
-                .concatMap(it -> matches(it, exchange))
+                .concatMap(route -> Flux.fromIterable(forms).concatMap(it -> matches(route, it)))
                 .all(isMatch -> !isMatch);
+    }
+
+    /** Adds the request as a service may read it: decoded, and without empty segments, dot segments and path parameters. */
+    private static List<ServerWebExchange> formsOf(ServerWebExchange exchange) {
+        String sent = exchange.getRequest().getURI().getPath();
+        String read = StringUtils.cleanPath(sent.replaceAll(";[^/]*", "").replaceAll("[/\\\\]+", "/"));
+        if (read.equals(sent) && !exchange.getRequest().getPath().value().contains("%")) {
+            return List.of(exchange);
+        }
+        // The predicates keep the parsed path among the attributes.
+        Map<String, Object> attributes = new HashMap<>(exchange.getAttributes());
+        attributes.remove(ServerWebExchangeUtils.GATEWAY_PREDICATE_PATH_CONTAINER_ATTR);
+        return List.of(
+                exchange,
+                new ServerWebExchangeDecorator(exchange.mutate()
+                        .request(it -> it.path(UriUtils.encodePath(read, UTF_8)))
+                        .build()) {
+                    @Override
+                    public Map<String, Object> getAttributes() {
+                        return attributes;
+                    }
+                });
     }
 
     /** Tests a route as the gateway does: the predicate {@code Weight} reads the id, and a failure is no match. */

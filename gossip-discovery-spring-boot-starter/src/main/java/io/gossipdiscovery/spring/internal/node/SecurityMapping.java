@@ -26,7 +26,7 @@ final class SecurityMapping {
         requireResolved("security.key-file", keyFile);
 
         return explained(
-                "security",
+                PREFIX + ".security",
                 () -> NodeConfig.lan()
                         .security()
                         .withMode(SecurityMode.valueOf(set.mode().name()))
@@ -38,8 +38,10 @@ final class SecurityMapping {
     static void requireValidKeys(NodeConfig config, Mode mode) {
         boolean isFile = !config.security().keyFile().isBlank();
         KeySource keys = new KeySource(config);
+        String property = PREFIX + (isFile ? ".security.key-file" : ".security.key");
         explained(
-                isFile ? "security.key-file" : "security.key", mode == Mode.CLIENT ? keys::readForClient : keys::read);
+                config.security().usesUserKey() ? "The key in the home directory" : property,
+                mode == Mode.CLIENT ? keys::readForClient : keys::read);
     }
 
     private static void requireResolved(String property, String value) {
@@ -61,8 +63,7 @@ final class SecurityMapping {
         try {
             return creation.get();
         } catch (IllegalArgumentException e) {
-            throw new InvalidGossipPropertyException(
-                    PREFIX + "." + property, "is invalid", String.valueOf(e.getMessage()));
+            throw new InvalidGossipPropertyException(property, "is invalid", String.valueOf(e.getMessage()));
         }
     }
 }

@@ -3,18 +3,20 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.applications.Applications;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.node.GossipNode;
-import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
-import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Spring's {@code health-check} configuration keeps a list of its own. */
@@ -23,13 +25,14 @@ import org.springframework.context.ConfigurableApplicationContext;
 class HealthCheckConfigurationTest {
 
     @Test
-    void theCheckedListFollowsARolloutWithinTheDrain() {
+    void theCheckedListFollowsARolloutLongBeforeTheNextCheck() {
         try (Applications applications = new Applications()) {
             int oldPort = Applications.port(applications.start("old"));
             int newPort = Applications.port(applications.start("new"));
             ConfigurableApplicationContext shop = applications.start(
                     "shop",
                     "spring.cloud.loadbalancer.configurations=health-check",
+                    "spring.cloud.loadbalancer.clients.stock.health-check.refetch-instances-interval=1m",
                     "spring.cloud.loadbalancer.clients.stock.health-check.interval=1m");
             GossipDiscovery node = shop.getBean(GossipNode.class).discovery();
             LoadBalancerClient client = shop.getBean(LoadBalancerClient.class);
@@ -40,13 +43,35 @@ class HealthCheckConfigurationTest {
 
             await().atMost(Duration.ofSeconds(20))
                     .until(() -> client.choose("stock").getPort() == newPort);
-            GossipDiscoveryProperties defaults = new Binder(new MapConfigurationPropertySource())
-                    .bindOrCreate("any", GossipDiscoveryProperties.class);
-            assertThat(shop.getBean(LoadBalancerClientFactory.class)
-                            .getProperties("stock")
-                            .getHealthCheck()
-                            .getRefetchInstancesInterval())
-                    .isLessThan(defaults.shutdown().drain());
+        }
+    }
+
+    @Test
+    void aSlowCheckIsNotCancelled() throws IOException {
+        HttpServer slow = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        slow.createContext(
+                "/",
+                exchange -> CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS)
+                        .execute(() -> {
+                            try (exchange) {
+                                exchange.sendResponseHeaders(200, -1);
+                            } catch (IOException e) {
+                                throw new UncheckedIOException(e);
+                            }
+                        }));
+        slow.start();
+        try (Applications applications = new Applications()) {
+            ConfigurableApplicationContext shop =
+                    applications.start("shop", "spring.cloud.loadbalancer.configurations=health-check");
+            shop.getBean(GossipNode.class)
+                    .discovery()
+                    .register(Instance.of(
+                            "stock", "stock-1", "127.0.0.1", slow.getAddress().getPort()));
+
+            await().atMost(Duration.ofSeconds(20))
+                    .until(() -> shop.getBean(LoadBalancerClient.class).choose("stock") != null);
+        } finally {
+            slow.stop(0);
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.internal.join.JoinMonitor;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -86,18 +87,18 @@ class InitialViewWaiterTest {
             assertThat(blocking).succeedsWithin(LIMIT).matches(found -> found.size() == 1);
             assertThat(reactive).succeedsWithin(LIMIT).matches(found -> found.size() == 1);
         }
-        assertThat(output).doesNotContain("A lookup of");
+        assertThat(output).doesNotContain("A lookup was");
     }
 
     @Test
-    void anAnswerWithoutAViewIsLoggedOnceAndNamesTheService(CapturedOutput output) {
+    void anAnswerWithoutAViewIsLoggedOnce(CapturedOutput output) {
         GossipDiscoveryClient client = client(Duration.ZERO);
 
         assertThat(client.getInstances("stock")).isEmpty();
-        assertThat(node.isCatalogReady("stock")).isTrue();
+        assertThat(node.isCatalogReady()).isTrue();
         assertThat(client.getInstances("stock")).isEmpty();
 
-        assertThat(output).containsOnlyOnce("A lookup of the service 'stock'");
+        assertThat(output).containsOnlyOnce("A lookup was answered");
     }
 
     @Test
@@ -110,8 +111,8 @@ class InitialViewWaiterTest {
                         .block(LIMIT))
                 .isEmpty();
 
-        assertThat(node.isCatalogReady("stock")).isFalse();
-        assertThat(output).contains("the service 'stock'", "ReactiveDiscoveryClient");
+        assertThat(node.isCatalogReady()).isFalse();
+        assertThat(output).contains("A lookup was answered", "ReactiveDiscoveryClient");
     }
 
     @Test
@@ -121,10 +122,10 @@ class InitialViewWaiterTest {
         await().atMost(LIMIT)
                 .until(() -> node.discovery().diagnostics().joinStatus().hasView());
 
-        assertThat(node.isCatalogReady("stock")).isTrue();
+        assertThat(node.isCatalogReady()).isTrue();
         assertThat(client.getInstances("stock")).isEmpty();
 
-        assertThat(output).doesNotContain("A lookup of");
+        assertThat(output).doesNotContain("A lookup was");
     }
 
     @Test
@@ -139,14 +140,18 @@ class InitialViewWaiterTest {
     }
 
     @Test
-    void theFirstNodeOnAMachineNeitherWaitsNorWarns(CapturedOutput output) {
+    void withoutATimeoutALookupDoesNotWaitForASeedThatRefuses() {
         node = Lifecycles.of(config.seeds(SILENT_SEED.get(0).toString()), Duration.ZERO);
+        JoinMonitor join = node.discovery().join();
 
-        new InitialViewWaiter(node.discovery(), Duration.ZERO, true).await("stock");
+        waiter(Duration.ZERO).await();
 
-        assertThat(output).doesNotContain("A lookup of");
-        assertThat(new InitialViewWaiter(node.discovery(), LONG_TIMEOUT, true).isReady("stock"))
-                .isFalse();
+        assertThat(join.maySeedAnswer()).isFalse();
+        assertThat(waiter(LONG_TIMEOUT).isReady()).isFalse();
+    }
+
+    private InitialViewWaiter waiter(Duration joinTimeout) {
+        return new InitialViewWaiter(node.discovery().join(), node::isRunning, joinTimeout);
     }
 
     @ParameterizedTest
@@ -158,12 +163,12 @@ class InitialViewWaiterTest {
                     SILENT_SEED.get(0).toString(), first.self().address().toString());
             node = Lifecycles.of(config.seeds(local), Duration.ZERO);
 
-            // Without a timeout, the join would have only two seconds.
+            // Without a timeout, the join would have only five seconds.
             Duration joinTimeout = isSame ? LIMIT : Duration.ZERO;
-            new InitialViewWaiter(node.discovery(), joinTimeout, true).await("stock");
+            waiter(joinTimeout).await();
 
             assertThat(node.catalog().all("stock")).hasSize(isSame ? 1 : 0);
-            assertThat(output).as("a lookup has waited in vain").doesNotContain("A lookup of");
+            assertThat(output.getAll().contains("A lookup was")).isNotEqualTo(isSame);
         }
     }
 

@@ -91,13 +91,13 @@ class NodeLifecycleTest {
     void anEarlyLookupStartsTheNodeAndEndsIfNoSeedAnswers() {
         NodeConfig config = NodeConfig.local().seeds("127.0.0.1:1");
         try (NodeLifecycle alone = Lifecycles.of(config, Duration.ZERO)) {
-            assertThat(alone.isCatalogReady(null)).isFalse();
+            assertThat(alone.isCatalogReady()).isFalse();
 
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> alone.awaitCatalog().services().isEmpty());
 
             assertThat(alone.isRunning()).isTrue();
-            assertThat(alone.isCatalogReady(null)).isTrue();
+            assertThat(alone.isCatalogReady()).isTrue();
         }
     }
 

@@ -8,7 +8,6 @@ import io.gossipdiscovery.applications.Applications;
 import io.gossipdiscovery.applications.CommandLine;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.internal.join.JoinFacts.Fact;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Address;
@@ -126,6 +125,37 @@ class StartupJoinTest {
         assertThat(seenByRunner.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).hasSize(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"mode=client", "registration.enabled=false"})
+    void aGatewayIsNotHealthyBeforeASeedHasAnswered(String setting, CapturedOutput output) throws Exception {
+        CompletableFuture<ConfigurableApplicationContext> run = run(setting, "join.timeout=50ms", "seeds=127.0.0.1:1");
+        HealthIndicator gossip = started.get(LIMIT.toSeconds(), TimeUnit.SECONDS)
+                .getBean("gossipHealthIndicator", HealthIndicator.class);
+
+        await().atMost(LIMIT).until(() -> output.getAll().contains("It waits up to 15 minutes"));
+        assertThat(output).contains("join.start-alone", "advertise.address");
+        assertThat(run).isNotDone();
+        assertThat(gossip.health().getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
+
+        seeds.set(List.of(startStock()));
+        assertThat(run).succeedsWithin(LIMIT);
+        await().atMost(LIMIT).until(() -> gossip.health().getStatus().equals(Status.UP));
+    }
+
+    @Test
+    void aClientWaitsForTheReadyNodesWithoutALimit(CapturedOutput output) {
+        Address stock = startStock();
+        CompletableFuture<ConfigurableApplicationContext> run =
+                run("mode=client", "join.timeout=0s", "join.ready-seeds=" + stock);
+
+        await().atMost(LIMIT).until(() -> output.getAll().contains("joined none of the ready nodes"));
+        assertThat(output).contains("gossip-client");
+        assertThat(run).isNotDone();
+
+        seeds.set(List.of(stock));
+        assertThat(run).succeedsWithin(LIMIT);
+    }
+
     /** The bean with the further seeds stands for a name that has been retired. */
     @Test
     void aNameWithoutAddressesBesideASeedThatIsDownDoesNotEndTheWait(CapturedOutput output) {
@@ -209,8 +239,8 @@ class StartupJoinTest {
                 NodeConfig.local().cluster("test").bind("127.0.0.1", 0).seeds("127.0.0.1:1");
         try (Node peer = Node.start(config);
                 Node node = Node.start(config, List.of(slow), Network.SOCKETS)) {
-            BooleanSupplier maySeedAnswer = () -> node.join().facts().is(Fact.SEED_MAY_ANSWER);
-            await().atMost(LIMIT).until(() -> !peer.join().facts().is(Fact.SEED_MAY_ANSWER));
+            BooleanSupplier maySeedAnswer = () -> node.join().maySeedAnswer();
+            await().atMost(LIMIT).until(() -> !peer.join().maySeedAnswer());
             await().atMost(LIMIT).until(() -> node.join().explain().toString().contains("connection refused"));
             assertThat(maySeedAnswer.getAsBoolean()).isTrue();
 

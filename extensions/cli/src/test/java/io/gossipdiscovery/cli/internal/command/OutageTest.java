@@ -113,7 +113,7 @@ class OutageTest {
             Node stock = other.start("stock", "");
             Instance instance = stock.registered().get(0);
             TestCluster.await(() -> {
-                caller.callers().reportUnreachable(stock.self(), instance);
+                caller.reportUnreachable(stock.self(), instance);
                 return !stock.diagnostics().unreachableInstances().isEmpty();
             });
             Result unreachable = other.run("explain", "stock");

@@ -3,13 +3,13 @@ package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 import io.gossipdiscovery.calls.internal.NamedBalancer;
 import io.gossipdiscovery.calls.internal.NodeCalls;
 import io.gossipdiscovery.calls.internal.balancer.CandidateSubset;
-import io.gossipdiscovery.internal.balancer.AnswerTracker;
 import io.gossipdiscovery.internal.balancer.BalancerEvent;
 import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.node.Node;
+import io.gossipdiscovery.internal.report.problems.Callers;
 import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
 import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
 import io.gossipdiscovery.spring.internal.node.CallingNode;
@@ -134,7 +134,7 @@ public final class BalancedService extends CalledService {
     }
 
     @Override
-    protected void addTo(AnswerTracker ofNode) {
+    protected void addTo(Callers ofNode) {
         if (node.running().orElse(null) instanceof Node member) {
             NodeCalls.of(member).add(new NamedBalancer(service, instances.balancer(), instances::hasFallenBack));
         }

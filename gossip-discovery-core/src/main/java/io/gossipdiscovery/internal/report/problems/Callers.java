@@ -1,34 +1,29 @@
-package io.gossipdiscovery.internal.node;
+package io.gossipdiscovery.internal.report.problems;
 
+import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.balancer.AnswerTracker;
+import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.balancer.Unresponsive;
-import io.gossipdiscovery.internal.node.supervisor.ProtocolRuntime;
-import io.gossipdiscovery.internal.report.problems.MissingServiceTracker;
-import io.gossipdiscovery.model.Instance;
-import io.gossipdiscovery.model.NodeId;
+import io.gossipdiscovery.internal.report.history.OutageTracker;
 import io.gossipdiscovery.model.Subscription;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.Map;
+import java.util.function.LongConsumer;
 
-/** The load balancers of a node, and what they report to it about their calls. Thread-safe. No method blocks. */
+/** The load balancers of a member or a client, and what they report to it about their calls. Thread-safe. No method blocks. */
 public final class Callers {
-    private final CatalogDriver driver;
 
-    private final Supplier<ProtocolRuntime> runtime;
     private final MissingServiceTracker missingServices = new MissingServiceTracker();
     private final AnswerTracker answers;
     private volatile List<Unresponsive> unresponsive = List.of();
     private volatile boolean avoidsUnresponsive = true;
 
-    Callers(CatalogDriver driver, Supplier<ProtocolRuntime> runtime) {
-        this.driver = driver;
-
-        this.runtime = runtime;
-        answers = new AnswerTracker(driver.callers(), this::sweepIn);
+    /** Takes the arguments of an {@link AnswerTracker}. */
+    public Callers(List<Caller> callers, LongConsumer sweepIn) {
+        answers = new AnswerTracker(callers, sweepIn);
     }
 
     /**
@@ -45,7 +40,7 @@ public final class Callers {
     }
 
     /** Returns the services that have been called recently, except for those whose calls go to another registry or the fallback. */
-    List<String> calledThroughGossip(Instant now, long nowNanos) {
+    public List<String> calledThroughGossip(Instant now, long nowNanos) {
         List<String> elsewhere = missingServices.list(now).stream()
                 .filter(it -> it.found() != MissingServiceTracker.Found.NOWHERE)
                 .map(MissingServiceTracker.Tries::service)
@@ -82,32 +77,21 @@ public final class Callers {
     }
 
     /** Updates and returns {@link #unresponsive}. */
-    List<Unresponsive> review() {
-        unresponsive = answers.review(driver.catalog(), System.nanoTime());
+    public List<Unresponsive> review(Catalog catalog) {
+        unresponsive = answers.review(catalog, System.nanoTime());
         return unresponsive;
     }
 
     /**
-     * Reports to another node that this application cannot connect to one of its instances. That
-     * node logs a warning and adds the instance to its {@link NodeDiagnostics#unreachableInstances}.
-     *
-     * @param owner the node that registers the instance
+     * Returns for how long the calls of a client have found no instance of a service that had one, or none that answers. A
+     * client has no history of the cluster, and tells no member about its calls.
      */
-    public void reportUnreachable(NodeId owner, Instance instance) {
-        runtime.get().command((swim, now) -> swim.sendUnreachable(now, owner, instance.host(), instance.port()));
-    }
-
-    private void sweepIn(long nanos) {
-        ProtocolRuntime current = runtime.get();
-        Runnable sweep = () -> current.command((swim, now) -> answers.sweep(
-                driver.catalog(),
-                members -> swim.probeOnDemand(now, members),
-                entry -> swim.replyOf(now, entry.node().address()),
-                System.nanoTime()));
-        try {
-            current.eventLoop().schedule(sweep, nanos, TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException e) {
-            // The node is closed or restarts, which must not fail the application's call.
-        }
+    public Map<String, Duration> outagesOfClient(Catalog catalog, Instant now, long nowNanos) {
+        Map<String, Duration> all = answers.outages(catalog, nowNanos);
+        missingServices.list(now).stream()
+                .filter(it -> it.isMissing(now) && !OutageTracker.isAvailable(catalog, it.service()))
+                .filter(it -> Caller.balancersOf(it.service(), list()).anyMatch(Balancer::hasHadInstance))
+                .forEach(it -> all.put(it.service(), Duration.between(it.first(), now)));
+        return all;
     }
 }
