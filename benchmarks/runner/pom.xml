@@ -100,6 +100,7 @@
                                         <argument>-Dbench.faults=${bench.faults}</argument>
                                         <argument>-Dbench.seed=${bench.seed}</argument>
                                         <argument>-Djava.awt.headless=true</argument>
+                                        <argument>-Duser.home=${project.build.directory}</argument>
                                         <argument>-classpath</argument>
                                         <classpath/>
                                         <argument>io.gossipdiscovery.bench.Benchmarks</argument>

@@ -618,3 +618,66 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 6m30s
         exp_samples: []
+
+  - name: An outage names its caller, and outlasts it
+    interval: 15s
+    input_series:
+      - series: gossip_outage_seconds{gossip_cluster="shop", gossip_service="stock", caller="cart", job="cart", instance="a"}
+        values: 0 0 30 45 stale
+      - series: gossip_start_time_seconds{gossip_cluster="shop", gossip_application="cart", job="cart", instance="a"}
+        values: 7x3 stale
+      - series: up{job="cart", instance="a"}
+        values: 1x3 0x60
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: GossipServiceDown
+        exp_alerts:
+          - exp_labels: { severity: critical, gossip_cluster: shop, gossip_service: stock, caller: cart }
+            exp_annotations:
+              summary: Calls from cart to stock keep finding no instance that answers
+              description: The page of any member of the cluster shop says what has happened to its instances. If it was stopped, look at the log of its successor.
+      - eval_time: 10m
+        alertname: GossipApplicationSilent
+        exp_alerts:
+          - exp_labels: { severity: critical, gossip_cluster: shop, gossip_application: cart }
+            exp_annotations:
+              summary: No instance of cart can be scraped
+              description: Its own alerts are missing meanwhile. If it still runs, take a thread dump, because its threads may all wait for another service.
+
+  - name: Neither a deliberate stop nor one silent instance of two is a silent application
+    interval: 15s
+    input_series:
+      - series: gossip_start_time_seconds{gossip_cluster="shop", gossip_application="cart", job="cart", instance="a"}
+        values: 7x3 stale
+      - series: up{job="cart", instance="a"}
+        values: 1x3 0x3 stale
+      - series: gossip_start_time_seconds{gossip_cluster="shop", gossip_application="tax", job="tax", instance="b"}
+        values: 8x3 stale
+      - series: up{job="tax", instance="b"}
+        values: 1x3 0x60
+      - series: gossip_start_time_seconds{gossip_cluster="shop", gossip_application="tax", job="tax", instance="c"}
+        values: 9x63
+      - series: up{job="tax", instance="c"}
+        values: 1x63
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[10m])
+        eval_time: 10m
+        exp_samples: []
+
+  - name: A job that has ended on a Pushgateway is no missing member
+    interval: 15s
+    input_series:
+      - series: gossip_start_time_seconds{gossip_cluster="shop", gossip_application="cart", job="cart", instance="a"}
+        values: 7x60
+      - series: gossip_members{gossip_cluster="shop", gossip_application="cart", status="alive", job="cart", instance="a"}
+        values: 1x60
+      - series: gossip_start_time_seconds{gossip_cluster="shop", gossip_application="import", job="import"}
+        values: 8x60
+      - series: gossip_members{gossip_cluster="shop", gossip_application="import", status="alive", job="import"}
+        values: 2x60
+      - series: push_time_seconds{job="import"}
+        values: 10x60
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[10m])
+        eval_time: 10m
+        exp_samples: []

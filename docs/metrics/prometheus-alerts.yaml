@@ -11,19 +11,37 @@ groups:
   - name: gossip-discovery
     rules:
       # The threshold lets the only instance of a service be replaced, and still alerts within two minutes.
-      # The second part keeps the alert between calls that are up to ten minutes apart.
+      # The second part keeps the alert between calls that are up to ten minutes apart, and the third while its reporter cannot be scraped.
+      # The label "caller" is set if the service has instances, so the cause may lie on either side.
       - alert: GossipServiceDown
         expr: |
-          max by (gossip_cluster, namespace, gossip_service) (gossip_outage_seconds >= 85 and last_over_time(gossip_outage_seconds[75s]))
+          max by (gossip_cluster, namespace, gossip_service, caller) (gossip_outage_seconds >= 85 and last_over_time(gossip_outage_seconds[75s]))
             or
-          (max by (gossip_cluster, namespace, gossip_service) (max_over_time(gossip_outage_seconds[10m])) >= 85
-            and on (gossip_cluster, namespace, gossip_service) ALERTS{alertname="GossipServiceDown", alertstate="firing"}
+          (max by (gossip_cluster, namespace, gossip_service, caller) (max_over_time(gossip_outage_seconds[10m])) >= 85
+            and on (gossip_cluster, namespace, gossip_service, caller) ALERTS{alertname="GossipServiceDown", alertstate="firing"}
             and on (gossip_cluster, namespace, gossip_service) (gossip_callable_instances == 0 and last_over_time(gossip_callable_instances[75s])))
+            or
+          max by (gossip_cluster, namespace, gossip_service, caller) (last_over_time(gossip_outage_seconds{caller!=""}[1h]) >= 30 and on (job, instance) up == 0)
         labels:
           severity: critical
         annotations:
-          summary: "Calls to {{ $labels.gossip_service }} keep finding no instance that answers"
+          summary: "Calls {{ with $labels.caller }}from {{ . }} {{ end }}to {{ $labels.gossip_service }} keep finding no instance that answers"
           description: "The page of any member of the cluster {{ $labels.gossip_cluster }} says what has happened to its instances. If it was stopped, look at the log of its successor."
+
+      # A deliberate stop removes a discovered target. With static targets, this fires after a stop too, so silence it then.
+      - alert: GossipApplicationSilent
+        expr: |
+          count by (gossip_cluster, namespace, gossip_application) (
+            topk by (job, instance) (1, last_over_time(gossip_start_time_seconds[1d])) and on (job, instance) up == 0
+          )
+            unless
+          count by (gossip_cluster, namespace, gossip_application) (gossip_start_time_seconds and on (job, instance) up == 1)
+        for: 90s
+        labels:
+          severity: critical
+        annotations:
+          summary: "No instance of {{ $labels.gossip_application }} can be scraped"
+          description: "Its own alerts are missing meanwhile. If it still runs, take a thread dump, because its threads may all wait for another service."
 
       # The diagnosis forgets a crash after 15 minutes. The second part keeps the alert while callers still lack the service.
       - alert: GossipDiagnosis
@@ -54,7 +72,7 @@ groups:
           description: "The page of any member of the cluster {{ $labels.gossip_cluster }} has the details. If you removed a crashed service on purpose, restart its callers."
 
       # This rule reads the same list of problems as the log and the health details, and names the service or the application if it can.
-      # GossipInstanceUnresponsive says more about instance_unreachable, and the second group about calls_fail.
+      # GossipInstanceUnresponsive and GossipServiceDown say more about instance_unreachable, and the second group about calls_fail.
       - alert: GossipProblem
         expr: |
           count by (gossip_cluster, namespace, kind, gossip_service) (gossip_service_problems > 0 and last_over_time(gossip_service_problems[75s]))
@@ -63,7 +81,7 @@ groups:
             or on (gossip_cluster, namespace, kind)
           count by (gossip_cluster, namespace, kind) (gossip_problems{kind!="calls_fail"} > 0 and last_over_time(gossip_problems[75s]))
             unless on (gossip_cluster, namespace, kind)
-          label_replace(gossip_unresponsive_instances > 0, "kind", "instance_unreachable", "", "")
+          label_replace(gossip_unresponsive_instances > 0 or gossip_outage_seconds{caller!=""} > 0, "kind", "instance_unreachable", "", "")
         for: 90s
         labels:
           severity: warning
@@ -105,16 +123,23 @@ groups:
           description: "Callers send it fewer calls. Their log and their cluster page name it. Fix or restart it."
 
       # Only the nodes that have run for two minutes and still report count, each of them once, by its start time.
+      # A Pushgateway keeps the series of a job that has ended, but tells when they were pushed.
       - alert: GossipMembersMissing
         expr: |
           max by (gossip_cluster, namespace, gossip_application, job, instance) (
             sum without (status) (max_over_time(gossip_members{status=~"alive|suspect"}[2m]))
               and
             last_over_time(gossip_start_time_seconds[75s]) == gossip_start_time_seconds offset 2m > 0
+              unless on (job, instance)
+            time() - push_time_seconds > 75
           )
             < on (gossip_cluster, namespace) group_left
           count by (gossip_cluster, namespace) (
-            count_values by (gossip_cluster, namespace) ("node", last_over_time(gossip_start_time_seconds[75s]) == gossip_start_time_seconds offset 2m > 0)
+            count_values by (gossip_cluster, namespace) ("node",
+              last_over_time(gossip_start_time_seconds[75s]) == gossip_start_time_seconds offset 2m > 0
+                unless on (job, instance)
+              time() - push_time_seconds > 75
+            )
           )
         for: 30s
         labels:

@@ -199,6 +199,7 @@ export function generateReport(random) {
                 const ended = processes.filter(it => it.service === name).map(describeEnd);
                 return { name, state: 'NO_INSTANCE', since: ended[0].at, instances: instancesOf(name), calls: [], ended, similar: [] };
             }),
+        ended: processes.filter(it => it.service && ['LEFT', 'DEAD'].includes(it.state)).map(describeEnd),
         events,
         calls: [],
         diagnosis: random.some(random.pick([0, 0, 2, 10]), () => generateProblem(random, random.pick(processes))),
@@ -258,8 +259,10 @@ function describeInstance(it) {
  * @param {Process} it
  * @returns {json.TerminationDescriptor}
  */
-function describeEnd({ name, host, started, since, state, evidence }) {
-    return { name, node: `${host}:7946`, started: instant(started), at: instant(since), cause: state === 'LEFT' ? 'LEFT' : 'DIED', evidence };
+function describeEnd(it) {
+    const { name, service, started, since, state, evidence } = it;
+    const { id, host, port, version, node } = describeInstance({ ...it, state: 'UP' });
+    return { name, service, id, host, port, version, node, started: instant(started), at: instant(since), cause: state === 'LEFT' ? 'LEFT' : 'DIED', evidence };
 }
 
 /**
@@ -291,7 +294,7 @@ function describeSelf({ name, address, id, started }) {
 function generateProblem(random, { name, service, since }) {
     const subject = random.pick([name, service || name]);
     return {
-        kind: random.pick(['NO_INSTANCE', 'INSTANCES_LOST', 'MISSING_SERVICE', 'CALLS_FAIL', 'PEER_REJECTED']),
+        kind: random.pick(['NO_INSTANCE', 'INSTANCES_LOST', 'MISSING_SERVICE', 'CALLS_FAIL', 'PEER_REJECTED', 'INSTANCE_UNREACHABLE']),
         subject,
         severity: random.pick(['WARNING', 'CRITICAL']),
         summary: `${subject} has a problem.`,

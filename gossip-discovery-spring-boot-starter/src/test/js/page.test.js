@@ -138,6 +138,38 @@ test('the search for a stopped instance finds its history', () => {
     );
 });
 
+test('a stopped instance is found by its address, and its panel keeps its facts', () => {
+    const isStopped = it => it.cause === 'LEFT';
+    const addressOf = it => (it ? `${it.host}:${it.port}` : '');
+    forEachView(
+        view => {
+            const stopped = view.report.ended.find(isStopped);
+            if (stopped) {
+                assert.ok(view.former.some(it => it.name === stopped.name));
+                const panel = textOf(drawPanel(view));
+                [addressOf(stopped), stopped.version, 'stopped at'].forEach(it => assert.ok(panel.includes(it), it));
+            }
+        },
+        (random, { ended }) => ({ query: addressOf(ended.find(isStopped)), shown: ended.find(isStopped)?.name ?? '' }),
+    );
+});
+
+test('the exact name of an instance finds no other one', () => {
+    forEachView(
+        ({ query, instances, former }) => [...instances, ...former].forEach(it => assert.equal(it.name, query)),
+        (random, { members }) => ({ query: random.pick(members).name }),
+    );
+});
+
+test('an instance that does not answer is not shown as up', () => {
+    forEachView(({ report, cluster }) => {
+        for (const { kind, subject, service } of report.diagnosis) {
+            const silent = cluster.instances.filter(it => it.service && it.service === service && [it.name, it.service].includes(subject));
+            assert.ok(kind !== 'INSTANCE_UNREACHABLE' || silent.every(it => it.state !== 'UP'));
+        }
+    });
+});
+
 test('a panel has its verdict before its steps, and repeats no probe of one failure', () => {
     forEachView(view => {
         const [top, steps = ''] = textOf(drawPanel(view)).split(/How it was detected|What happened before/);

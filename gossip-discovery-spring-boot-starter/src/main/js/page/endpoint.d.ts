@@ -47,6 +47,7 @@ export interface ClusterDescriptor {
     members?: MemberDescriptor[];
     services?: Record<string, InstanceDescriptor[]>;
     absent?: ServiceDescriptor[];
+    ended?: TerminationDescriptor[];
     events?: EventDescriptor[];
     counters?: Record<string, number>;
     calls: FiguresDescriptor[];
@@ -441,6 +442,11 @@ export type TcpAnswer =
 
 export interface TerminationDescriptor {
     name: string;
+    service: string;
+    id: string;
+    host: string;
+    port: number;
+    version: string;
     node: string;
     started: Instant;
     at: Instant;

@@ -2,7 +2,7 @@
 
 import { faultsVersion } from './facts/call-graph.js';
 import { setCalls } from './facts/calls.js';
-import { readCluster } from './facts/cluster.js';
+import { readCluster, silences } from './facts/cluster.js';
 import { SECOND } from './facts/text.js';
 import { change, createView, draw, page } from './page.js';
 
@@ -100,7 +100,9 @@ export async function refresh() {
 function receive(answer) {
     const { callGraph } = answer;
     const report = /** @type {Report} */ ({ ...page.report, ...answer, callGraph }); // the first answer has all fields
-    const hasOtherFaults = faultsVersion(callGraph) !== faultsVersion(page.report?.callGraph);
+    /** @param {Report} [it] */
+    const faultsOf = it => [faultsVersion(it?.callGraph), ...silences(it?.diagnosis).map(problem => problem.summary)].join();
+    const hasOtherFaults = faultsOf(report) !== faultsOf(page.report);
     const cluster = answer.members || hasOtherFaults || page.cluster?.hasNewcomers ? readCluster(report) : page.cluster;
     if (cluster) {
         setCalls(cluster, report);

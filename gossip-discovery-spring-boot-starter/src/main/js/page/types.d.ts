@@ -4,7 +4,7 @@ import type * as json from './endpoint.js';
 
 /** An answer of the endpoint, completed with the fields that only an earlier answer had. */
 export type Report = json.ClusterDescriptor &
-    Required<Pick<json.ClusterDescriptor, 'members' | 'services' | 'absent' | 'events' | 'diagnosis'>>;
+    Required<Pick<json.ClusterDescriptor, 'members' | 'services' | 'absent' | 'ended' | 'events' | 'diagnosis'>>;
 
 export interface Member extends Omit<json.MemberDescriptor, 'started' | 'since'> {
     started: number;
@@ -13,7 +13,7 @@ export interface Member extends Omit<json.MemberDescriptor, 'started' | 'since'>
 }
 
 /** The states that an instance itself can have. A suspect is shown as frozen if its member is. */
-export type ShownState = Exclude<json.InstanceState, 'NO_PORT' | 'FILTERED' | 'FAILING'> | 'FROZEN' | 'AVOIDED';
+export type ShownState = Exclude<json.InstanceState, 'NO_PORT' | 'FILTERED' | 'FAILING'> | 'FROZEN' | 'AVOIDED' | 'NOT_ANSWERING';
 
 export interface Instance extends Omit<json.InstanceDescriptor, 'since' | 'state'> {
     state: ShownState;
@@ -33,6 +33,7 @@ export interface Instance extends Omit<json.InstanceDescriptor, 'since' | 'state
     isSampled?: boolean; // whether only a sample of the members was asked
     calls?: json.FiguresDescriptor; // if this application calls its service
     faults: ReportedFault[]; // what its callers in the whole cluster report
+    problem?: json.Problem; // if callers get no answer from it, or from any instance of its service
     text?: string; // what the search looks at
 }
 
@@ -61,6 +62,7 @@ export interface Cluster {
     isMixed: boolean; // whether some members lack the module for calls
     partlyCounted: Set<string>; // the services, in lower case, whose requests may pass only members without the module
     instances: Instance[];
+    former: Instance[]; // those that have ended in the last hour, oldest first
     services: string[]; // the names, also of the absent ones
     absent: AbsentService[];
     zones: string[];
@@ -198,6 +200,7 @@ export interface View extends Page {
     isStale: boolean; // whether that answer is too old to be taken for the present
     now: number; // on the clock of the node. It stands still while the answer is stale
     instances: Instance[]; // those that match the query
+    former: Instance[]; // those that match the query
     absent: AbsentService[]; // those that match the query
     events: ClusterEvent[]; // those whose own member matches the query, also if it has stopped
     problems: json.Problem[]; // those of the services and members that match the query

@@ -8,7 +8,7 @@ import { SECOND } from './facts/text.js';
 import { memoize } from './lib/draw.js';
 import { layoutFor } from './sections/services.js';
 
-/** @import { AbsentService, Cluster, Instance, Page, View } from './types.js' */
+/** @import { AbsentService, Cluster, Page, View } from './types.js' */
 
 /** An answer is stale when the next one is overdue by this time. The node may need three seconds for it. */
 const MAX_DELAY = 4 * SECOND;
@@ -16,8 +16,15 @@ const MAX_DELAY = 4 * SECOND;
 /** If a request has failed since, it is stale after this time. A single failure is no reason for an alarm. */
 const MAX_DELAY_AFTER_FAILURE = 2 * SECOND;
 
-/** @type {(cluster: Cluster, query: string) => Instance[]} */
-const findInstances = memoize((cluster, query) => search(cluster.instances, query, cluster.services));
+/** @type {(cluster: Cluster, query: string) => Pick<View, 'instances' | 'former' | 'events'>} */
+const find = memoize((cluster, query) => {
+    const names = query ? [...cluster.services, ...[...cluster.instances, ...cluster.former].map(it => it.name)] : [];
+    const former = search(cluster.former, query, names);
+    const gone = new Set(former.map(it => it.name));
+    const matching = new Set(searchEvents(cluster.events, query, names));
+    const events = cluster.events.filter(it => matching.has(it) || gone.has(it.member ?? ''));
+    return { instances: search(cluster.instances, query, names), former, events };
+});
 
 /** @type {(cluster: Cluster, query: string) => AbsentService[]} */
 const findAbsent = memoize((cluster, query) => searchAbsent(cluster.absent, query, cluster.services));
@@ -43,9 +50,8 @@ export function viewOf(page, age) {
         return undefined;
     }
     const now = Date.parse(report.time) + (isStale(page, age) ? 0 : age);
-    const instances = findInstances(cluster, query);
+    const { instances, former, events } = find(cluster, query);
     const absent = findAbsent(cluster, query);
-    const events = searchEvents(cluster.events, query, cluster.services);
     const rollouts = findRollouts(cluster, instances.map(it => it.service), now);
     const names = [...instances.flatMap(it => [it.service, it.node]), ...absent.map(it => it.name)];
     // A service that never had an instance appears only in the diagnosis.
@@ -61,6 +67,7 @@ export function viewOf(page, age) {
         isStale: isStale(page, age),
         now,
         instances,
+        former,
         absent,
         events,
         problems: query ? problemsOf(report.diagnosis, names) : report.diagnosis,

@@ -2,6 +2,7 @@
 
 import { clock, listOf } from './text.js';
 
+/** @import { TerminationDescriptor } from '../endpoint.js' */
 /** @import { AbsentService } from '../types.js' */
 
 /**
@@ -32,6 +33,16 @@ export function hasNoSubstitute({ state }) {
 }
 
 /**
+ * Says how and when an instance has ended, such as "stopped at 12:04".
+ *
+ * @param {TerminationDescriptor} ended
+ */
+export function endText({ cause, at }) {
+    const verbs = { DEREGISTERED: 'was deregistered', LEFT: 'stopped', DIED: 'died', REPLACED: 'died', UNKNOWN: 'was found missing' };
+    return `${verbs[cause]} at ${clock(Date.parse(at))}`;
+}
+
+/**
  * Explains why a service has no instance.
  *
  * @param {AbsentService} service
@@ -42,14 +53,7 @@ export function absentReason({ ended: [last], similar, failingSince }) {
         const hint = similar.length ? `Similar: ${listOf(similar)}.` : 'Check the name, or start the service.';
         return `No instance in the last hour. ${calls} ${hint}`;
     }
-    const verb = {
-        DEREGISTERED: 'was deregistered',
-        LEFT: 'stopped',
-        DIED: 'died',
-        REPLACED: 'died',
-        UNKNOWN: 'was found missing',
-    }[last.cause];
-    return `Its last instance, ${last.name}, ${verb} at ${clock(Date.parse(last.at))}. ${calls}`.trim();
+    return `Its last instance, ${last.name}, ${endText(last)}. ${calls}`.trim();
 }
 
 /**

@@ -15,6 +15,9 @@ export function whoIsAffected(it, cluster, calls) {
     if (!it.service) {
         return 'It has no service, so nobody calls it.';
     }
+    if (it.problem) {
+        return `The calls from ${listOf(it.problem.affected)}.`;
+    }
     if (it.state === 'OUTLIER') {
         return `This application prefers the other instances of ${it.service}, but still sends some calls to this one.`;
     }
@@ -54,6 +57,9 @@ export function whoIsAffected(it, cluster, calls) {
  * @returns {Hint[]}
  */
 export function whereToLook(it, { cluster, report }, steps) {
+    if (it.member.evidence === 'NO_REPLY' && steps.findLast(step => step.kind === 'NO_REPLY')?.tcp === 'REFUSED') {
+        return [{ isCause: true, text: `*The log of ${it.label}*. Its process has ended, or a firewall rejects this node.` }];
+    }
     const cause = { isCause: true, text: placeToLook(it, cluster) };
     if (!['DEAD', 'SUSPECT', 'FROZEN', 'UNREACHABLE', 'REFUSING_CONNECTIONS'].includes(it.state)) {
         return [cause];
@@ -78,6 +84,8 @@ function placeToLook(it, cluster) {
         case 'OUTLIER':
         case 'AVOIDED':
             return `*The log of ${it.label}*, and its health: ${endpoint('health')}.`;
+        case 'NOT_ANSWERING':
+            return `*The web server at ${it.endpoint}*: its threads, its certificate and the network to it. The member itself replies.`;
         case 'EJECTED':
             return `*The web server at ${it.endpoint}*. The member itself replies.`;
         case 'DOWN':

@@ -1,9 +1,10 @@
 /* Turns the JSON of the endpoint into what the sections of the page need. */
 
 import { setFaults } from './call-graph.js';
+import { STATES } from './states.js';
 import { SECOND, toTime } from './text.js';
 
-/** @import { InstanceDescriptor, MemberDescriptor, TerminationDescriptor } from '../endpoint.js' */
+/** @import { InstanceDescriptor, MemberDescriptor, Problem, TerminationDescriptor } from '../endpoint.js' */
 /** @import { Cluster, Instance, Member, Report, Row, ShownState } from '../types.js' */
 
 /** The services of a new member may not have arrived yet. If none arrive within this time, it has none. */
@@ -41,6 +42,7 @@ export function readCluster(report) {
         ),
         ...callers.map(callerAsInstance),
     ];
+    setProblems(instances, report.diagnosis);
     setFaults(instances, report.callGraph);
     const services = Map.groupBy(instances, it => it.service);
     services.forEach(all => {
@@ -63,6 +65,7 @@ export function readCluster(report) {
         partlyCounted: new Set(partlyCounted.map(name => name.toLowerCase())),
         others: live.filter(member => member !== self),
         instances,
+        former: report.ended.map(formerInstance),
         services: Object.keys(report.services),
         absent: report.absent.map(it => ({ ...it, since: toTime(it.since), failingSince: toTime(it.failingSince) })),
         zones: [...new Set(instances.map(it => it.zone))].sort(),
@@ -82,6 +85,38 @@ function readMember(member) {
         since: toTime(member.since),
         hasCalls: CALLS_MODULE in member.labels,
     };
+}
+
+/**
+ * Gives each instance the entry of the diagnosis which says that it does not answer calls.
+ *
+ * @param {Instance[]} instances
+ * @param {Problem[]} diagnosis
+ */
+function setProblems(instances, diagnosis) {
+    const bySubject = new Map(silences(diagnosis).map(it => [it.subject.toLowerCase(), it]));
+    for (const it of instances.filter(other => other.callable || other.state === 'EJECTED')) {
+        it.problem = bySubject.get(it.service.toLowerCase()) ?? bySubject.get(it.name.toLowerCase());
+        if (it.problem && STATES[it.state].isUp) {
+            Object.assign(it, { state: 'NOT_ANSWERING', since: undefined });
+        }
+    }
+}
+
+/**
+ * Returns the entries about services and instances that do not answer, without those that point at a caller.
+ *
+ * @param {Problem[]} [diagnosis]
+ */
+export function silences(diagnosis = []) {
+    return diagnosis.filter(it => it.kind === 'INSTANCE_UNREACHABLE' && it.services.includes(it.service));
+}
+
+/** @param {TerminationDescriptor} ended */
+function formerInstance(ended) {
+    const { service, id, host, port, version, node, at } = ended;
+    const facts = { id, host, port, version, node, ended, since: at, secure: false, metadata: {}, callable: false };
+    return readInstance(service, { ...facts, state: 'DEAD' }, formerMember(ended));
 }
 
 /**

@@ -102,7 +102,7 @@ function statusText(count, status) {
  * @param {number} count
  * @param {FailureEvidence} [evidence]
  */
-function causeOfDeath(count, evidence = 'NO_REPLY') {
+export function causeOfDeath(count, evidence = 'NO_REPLY') {
     return {
         CONNECTION_REFUSED: form(count, 'Its process ended, its machine still responds', 'Their processes ended, their machines still respond'),
         FROZEN: `${form(count, 'It', 'They')} accepted connections but did not reply`,

@@ -10,23 +10,23 @@ import { stateFact } from './states.js';
  *
  * @param {Instance[]} instances
  * @param {string} query
- * @param {string[]} names of all services. A word that is one of them matches only that service
+ * @param {string[]} names of all services and instances. A word that is one of them matches only that one
  */
 export function search(instances, query, names) {
     const words = query.toLowerCase().split(/\s+/).filter(Boolean);
     if (!words.length) {
         return instances;
     }
-    const services = new Set(names.map(name => name.toLowerCase()));
-    return instances.filter(it => words.every(word => matches(it, word, services)));
+    const exact = new Set(names.map(name => name.toLowerCase()));
+    return instances.filter(it => words.every(word => matches(it, word, exact)));
 }
 
 /**
- * Returns the events whose member matches all words of the query. They are all that is left of one that has stopped.
+ * Returns the events whose member matches all words of the query. They are all that is left of one without instances.
  *
  * @param {ClusterEvent[]} events
  * @param {string} query
- * @param {string[]} names of all services. A word that is one of them matches only that service
+ * @param {string[]} names of all services and instances. A word that is one of them matches only that one
  */
 export function searchEvents(events, query, names) {
     const words = query.toLowerCase().split(/\s+/).filter(Boolean);
@@ -36,7 +36,7 @@ export function searchEvents(events, query, names) {
         /** @param {string} word */
         const isMatch = word => {
             if (services.has(word)) {
-                return service.toLowerCase() === word;
+                return service.toLowerCase() === word || member?.toLowerCase() === word;
             }
             return word.startsWith('version:') ? `version:${version.toLowerCase()}`.startsWith(word) : text.includes(word);
         };
@@ -47,11 +47,11 @@ export function searchEvents(events, query, names) {
 /**
  * @param {Instance} instance
  * @param {string} word
- * @param {Set<string>} services
+ * @param {Set<string>} exact
  */
-function matches(instance, word, services) {
-    if (services.has(word)) {
-        return instance.service.toLowerCase() === word;
+function matches(instance, word, exact) {
+    if (exact.has(word)) {
+        return instance.service.toLowerCase() === word || instance.name.toLowerCase() === word;
     }
     const [, name, value] = word.match(/^([a-z][\w.-]*):(.+)$/) ?? [];
     const fact = name && factOf(instance, name);

@@ -21,6 +21,7 @@ export const STATES = {
     OUTLIER: { label: 'outlier', complement: 'an outlier', shape: 'outlier', isUp: true },
     AVOIDED: { label: 'avoided', shape: 'outlier', isUp: true },
     EJECTED: { label: 'ejected', shape: 'ejected' },
+    NOT_ANSWERING: { label: 'not answering', shape: 'failing' },
     SUSPECT: { label: 'suspect', shape: 'suspect', isNotReplying: true },
     FROZEN: { label: 'frozen', shape: 'frozen', isNotReplying: true },
     UNREACHABLE: { label: 'unreachable', shape: 'suspect', isNotReplying: true },
@@ -83,6 +84,9 @@ export function stateText(instance, now) {
 export function reasonText(instances, now) {
     const [first] = instances;
     const isOne = instances.length === 1;
+    if (first.state === 'NOT_ANSWERING') {
+        return first.problem?.summary ?? '';
+    }
     if (first.callable && STATES[first.state].isUp) {
         return whyFewerCalls(first) || faultsText(first);
     }

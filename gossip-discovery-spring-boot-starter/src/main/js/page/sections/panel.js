@@ -1,9 +1,10 @@
 /* The panel on the right, which explains one instance. */
 
+import { endText } from '../facts/absent.js';
 import { pageOf, whereToLook, whoIsAffected } from '../facts/advice.js';
 import { servedText } from '../facts/calls.js';
 import { describeDetection, findPhases, sinceLastRecovery } from '../facts/detection.js';
-import { eventText } from '../facts/events.js';
+import { causeOfDeath, eventText } from '../facts/events.js';
 import { complementOf, reasonText, shapeOf, STATES, stateText } from '../facts/states.js';
 import { clockWithSeconds, duration, exactDuration, SECOND } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
@@ -58,7 +59,7 @@ function explain(view) {
     const it = cluster.instances.find(other => other.name === shown)
         ?? cluster.instances.find(other => other.member.name === shown);
     if (!it) {
-        return explainFormerMember(shown, cluster);
+        return explainFormerMember(shown, cluster, now);
     }
     const explanation = view.explanation?.isFor === shown ? view.explanation.answer : undefined;
     const all = (explanation?.steps ?? [])
@@ -83,18 +84,22 @@ function explain(view) {
 /**
  * @param {string} name
  * @param {Cluster} cluster
+ * @param {number} now
  */
-function explainFormerMember(name, cluster) {
+function explainFormerMember(name, cluster, now) {
+    const it = cluster.former.findLast(other => other.name === name);
     const event = cluster.events.findLast(other => other.member === name);
+    const fate = it?.ended ? endText(it.ended) : event && eventText([event], cluster);
+    const evidence = it?.member.evidence;
     return {
-        title: event ? `${name} ${eventText([event], cluster)}.` : `${name} is not known.`,
-        subtitle: 'It is no longer a member.',
+        title: `${name} ${fate ?? 'is not known'}.`,
+        subtitle: evidence ? `${causeOfDeath(1, evidence)}.` : 'It is no longer a member.',
         verdict: '',
         affected: '',
         hints: [],
         phases: [],
         steps: [],
-        facts: [],
+        facts: it ? listFacts(it, now) : [],
     };
 }
 

@@ -1,6 +1,6 @@
 /* The top of the page: the problems of the node's diagnosis, or else what is going on. */
 
-import { absentState } from '../facts/absent.js';
+import { absentState, endText } from '../facts/absent.js';
 import { measuredText } from '../facts/call-graph.js';
 import { byService, callable, labelOf } from '../facts/cluster.js';
 import { eventText } from '../facts/events.js';
@@ -137,7 +137,12 @@ function searchResult(view) {
 }
 
 /** @param {View} view */
-function nothingFound({ cluster, query, events }) {
+function nothingFound({ cluster, query, former, events }) {
+    const ended = former.at(-1)?.ended;
+    if (ended) {
+        const name = html`<button class="link" data-show=${ended.name}>${ended.name}</button>`;
+        return { fact: 'No running instance matches.', effect: html`${name} ${endText(ended)}.` };
+    }
     const last = events.at(-1);
     if (last) {
         return { fact: 'No running instance matches.', effect: `At ${clock(last.at)}, ${last.member} ${eventText([last], cluster)}.` };

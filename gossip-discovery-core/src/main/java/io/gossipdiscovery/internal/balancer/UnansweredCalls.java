@@ -21,9 +21,6 @@ final class UnansweredCalls {
 
     private static final int REPORTED_CONNECTIONS = 3;
 
-    /** An instance that gets all calls, such as the only one of a zone, is reported after this many timeouts. */
-    private static final int REPORTED_TIMEOUTS = 13;
-
     /** The pause before a trial call is this multiple of the silence until then, both in time and in calls to the service. */
     private static final int BACKOFF = 3;
 
@@ -48,7 +45,7 @@ final class UnansweredCalls {
     private final Totals totals;
 
     private int calls;
-    private int timeouts;
+
     private long firstNanos;
     private long lastNanos;
 
@@ -105,10 +102,6 @@ final class UnansweredCalls {
         }
     }
 
-    void timedOut() {
-        timeouts++;
-    }
-
     void connectionFailed(ConnectionFailure failure, long nowNanos) {
         ejection = ejection == null
                 ? new Ejection(failure, 1, nowNanos, nowNanos)
@@ -117,7 +110,7 @@ final class UnansweredCalls {
 
     void clear() {
         calls = 0;
-        timeouts = 0;
+
         ejection = null;
         isNodeSilent = false;
     }
@@ -159,7 +152,6 @@ final class UnansweredCalls {
                     ? Unresponsive.Failure.HANDSHAKE
                     : Unresponsive.Failure.CONNECTION;
         }
-        boolean isCertain = callsOfOthers() == 0 ? timeouts >= REPORTED_TIMEOUTS : evidence() >= REPORTED_EVIDENCE;
-        return isCertain ? Unresponsive.Failure.TIMEOUT : null;
+        return evidence() >= REPORTED_EVIDENCE ? Unresponsive.Failure.TIMEOUT : null;
     }
 }

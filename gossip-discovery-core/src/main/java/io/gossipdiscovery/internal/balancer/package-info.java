@@ -22,7 +22,7 @@
  *       lost its node.
  * </ul>
  *
- * <p>{@code InstanceChooser} decides from these who gets a turn. {@code AnswerTracker} connects all balancers of an
+ * <p>{@code InstanceChooser} decides from these who gets a turn. {@code ServiceSilence} tells since when no instance at all has answered. {@code AnswerTracker} connects all balancers of an
  * application with the catalog: it has silent instances pinged, and finds those to report.
  */
 @NullMarked

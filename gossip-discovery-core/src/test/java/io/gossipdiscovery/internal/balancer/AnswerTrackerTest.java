@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AnswerTrackerTest {
     private final CalledInstances stock = new CalledInstances(1, 2, 3);
@@ -80,36 +82,94 @@ class AnswerTrackerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"REFUSED, false, 90", "TLS, false, 90", "REFUSED, true, 0", ", false, 0"})
-    void callsThatNoInstanceServesAreAnOutageOnStrongEvidence(
-            @Nullable ConnectionFailure failure, boolean isOtherServing, int seconds) {
-        for (int second = 0; second <= 90; second++) {
-            stock.pass(ofSeconds(1));
-            fail(failure);
-            if (isOtherServing) {
-                stock.start(2).end(Outcome.SUCCESS, stock.now);
-            }
-        }
-        assertThat(tracker.outages(catalog, stock.now))
-                .isEqualTo(seconds == 0 ? Map.of() : Map.of("stock", ofSeconds(seconds)));
+    @ValueSource(strings = {"refused", "timeout", "cancelled without a report", "proxy"})
+    void aServiceIsDownAfterThirtySecondsWithoutAnAnswerUntilOneComes(String fault) {
+        stock.callFor(10);
+        Consumer<Call<Integer>> behavior = switch (fault) {
+            case "refused" -> stock.fails(ConnectionFailure.REFUSED);
+            case "timeout" -> stock.ends(Outcome.TIMEOUT, ofSeconds(5));
+            case "proxy" -> stock.ends(Outcome.UNAVAILABLE, CalledInstances.QUICK);
+            default -> call -> {};
+        };
+        stock.behaviors.putAll(Map.of(1, behavior, 2, behavior));
+        stock.callFor(60);
+        assertThat(down()).as("while one instance answers").isEmpty();
 
-        stock.start(1).end(Outcome.SUCCESS, stock.now);
-        assertThat(tracker.outages(catalog, stock.now)).isEmpty();
+        stock.behaviors.put(3, behavior);
+        stock.callFor(29);
+        assertThat(down()).isEmpty();
+        stock.callFor(3);
+        assertThat(down()).hasSize(1);
+        stock.callFor(58);
+        assertThat(down().get(0).length()).isBetween(ofSeconds(88), ofSeconds(91));
+
+        stock.start(1).end(Outcome.ERROR, stock.now);
+        assertThat(down()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 10, true", "false, 10, false", "true, 0, false"})
+    void aSingleWaitingCallIsAnOutageOnlyIfItBlocksAfterAnAnswer(boolean blocks, int warmUp, boolean isDown) {
+        stock.callFor(warmUp);
+        Call<Integer> call = stock.start(1);
+        if (blocks) {
+            stock.balancer.blocks(call);
+        }
+
+        stock.pass(ofMinutes(20));
+
+        assertThat(!down().isEmpty()).isEqualTo(isDown);
     }
 
     @Test
-    void theOnlyCalledInstanceIsReportedUntilItIsNoLongerCalled() {
-        for (int second = 0; second < 30; second++) {
-            assertThat(tracker.review(catalog, stock.now)).isEmpty();
+    void longPollsAreNoOutage() {
+        for (int i = 0; i < 5; i++) {
+            Call<Integer> call = stock.start(1);
+            stock.balancer.blocks(call);
+            stock.pass(ofMinutes(1));
+            assertThat(down()).isEmpty();
+            call.end(Outcome.SUCCESS, stock.now);
+            stock.callFor(60);
+        }
+    }
+
+    @Test
+    void anOldFailureAndARunningCallAreNoOutage() {
+        stock.callFor(10);
+        fail(ConnectionFailure.REFUSED);
+        stock.pass(ofSeconds(60));
+        stock.start(2);
+        stock.start(3);
+
+        assertThat(down()).isEmpty();
+    }
+
+    @Test
+    void aNameThatWasNeverListedIsNoOutage() {
+        for (int second = 0; second < 60; second++) {
+            stock.balancer.foundNoInstance(stock.now);
+            stock.pass(ofSeconds(1));
+        }
+
+        assertThat(tracker.downServices(CatalogSnapshot.empty(), any -> true, stock.now))
+                .isEmpty();
+    }
+
+    private List<DownService> down() {
+        return tracker.downServices(catalog, any -> false, stock.now);
+    }
+
+    @Test
+    void aServiceIsDownUntilItIsNoLongerCalled() {
+        for (int second = 0; second <= 30; second++) {
+            assertThat(down()).isEmpty();
             fail(null);
             stock.pass(ofSeconds(1));
         }
-        assertThat(tracker.review(catalog, stock.now))
-                .map(Unresponsive::failure)
-                .containsExactly(Failure.TIMEOUT);
 
+        assertThat(down()).hasSize(1);
         stock.pass(ofMinutes(2));
-        assertThat(tracker.review(catalog, stock.now)).isEmpty();
+        assertThat(down()).isEmpty();
     }
 
     @Test

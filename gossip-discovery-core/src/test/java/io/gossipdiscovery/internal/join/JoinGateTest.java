@@ -25,6 +25,7 @@ class JoinGateTest {
         "a seed that has not asked the others yet, web joined first asking, 30, 40, SILENT_SEED",
         "a gateway whose seeds refuse, web, 30, 899, NO_SEED",
         "the same after 15 minutes, web, 30, 900,",
+        "the restart of a seed that has long rejected it, web rejectedLately, 30, 3600, NO_SEED",
         "a registered program without a web server, serves silent, 30, 899, NO_SEED",
         "a longer timeout, web silent, 3600, 3599, NO_SEED",
         "the end of a longer timeout, web silent, 3600, 3600,",
@@ -48,7 +49,8 @@ class JoinGateTest {
                 all.contains("unreachable"),
                 all.contains("asking"),
                 all.contains("first"),
-                all.contains("silent"));
+                all.contains("silent"),
+                Duration.ofSeconds(all.contains("rejectedLately") ? 60 : seconds));
 
         assertThat(gate.reasonToWait(facts, Duration.ofSeconds(seconds)))
                 .as(name)

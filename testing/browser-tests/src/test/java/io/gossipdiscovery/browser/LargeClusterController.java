@@ -83,6 +83,7 @@ class LargeClusterController {
                 members,
                 services,
                 real.absent(),
+                real.ended(),
                 real.events(),
                 real.counters(),
                 real.calls(),

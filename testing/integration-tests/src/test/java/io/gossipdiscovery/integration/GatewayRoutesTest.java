@@ -48,8 +48,16 @@ class GatewayRoutesTest {
             assertThat(status(gateway, "/orders/actuator/env")).isEqualTo(414);
             assertThat(status(gateway, "/orders//port")).isEqualTo(200);
             // The service has this path, and an own route covers it.
-            for (String path :
-                    List.of("//port", "///port", "/./port", "/x/../port", "/%2e/port", "/;x/port", "//p%6frt")) {
+            for (String path : List.of(
+                    "//port",
+                    "///port",
+                    "/./port",
+                    "/x/../port",
+                    "/%2e/port",
+                    "/;x/port",
+                    "//p%6frt",
+                    "//port;%2f..%2fx",
+                    "//admin/../port")) {
                 assertThat(status(gateway, "/orders" + path + "?closed"))
                         .as(path)
                         .isEqualTo(404);

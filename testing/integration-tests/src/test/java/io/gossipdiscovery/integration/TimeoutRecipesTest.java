@@ -1,7 +1,9 @@
 package io.gossipdiscovery.integration;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchException;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.model.Instance;
@@ -10,6 +12,8 @@ import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,9 +21,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
 import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
 import org.springframework.boot.webclient.WebClientCustomizer;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
@@ -33,6 +40,7 @@ import org.springframework.cloud.openfeign.FeignClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.WebClient;
@@ -96,6 +104,42 @@ class TimeoutRecipesTest {
         start(WebApplicationType.REACTIVE, Reactive.class);
 
         assertGatewayTimesOut();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 5", "true, 20"})
+    void theCallsOfHttpClient5QueueForFiveConnectionsWithoutTheRecipe(boolean hasRecipe, int expected)
+            throws Exception {
+        Files.writeString(settings, "spring.http.clients.read-timeout: 10m");
+        start(WebApplicationType.SERVLET, hasRecipe ? WithPool.class : Servlet.class);
+        RestClient client = context.getBean(RestClient.Builder.class).build();
+
+        List<Thread> calls = Stream.generate(() -> new Thread(() -> catchException(
+                        () -> client.get().uri("http://store/").retrieve().toBodilessEntity())))
+                .limit(20)
+                .toList();
+        calls.forEach(Thread::start);
+
+        await().until(() -> frozen.arrivals.size() == expected
+                && calls.stream().filter(TimeoutRecipesTest::waitsForThePool).count() == 20 - expected);
+        calls.forEach(Thread::interrupt);
+    }
+
+    private static boolean waitsForThePool(Thread it) {
+        return Stream.of(it.getStackTrace())
+                .anyMatch(frame -> frame.getMethodName().equals("acquireEndpoint"));
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @Import(Servlet.class)
+    static class WithPool {
+        @Bean
+        ClientHttpRequestFactoryBuilder<?> httpClient() {
+            return ClientHttpRequestFactoryBuilder.httpComponents()
+                    .withConnectionManagerCustomizer(
+                            it -> it.setMaxConnPerRoute(200).setMaxConnTotal(1000))
+                    .withDefaultRequestConfigCustomizer(it -> it.setConnectionRequestTimeout(1, SECONDS));
+        }
     }
 
     private void start(WebApplicationType type, Class<?> application) throws Exception {

@@ -46,8 +46,8 @@ final class OpenPage {
         if (fetch.isPending(node.nanoTime())) {
             return false;
         }
-        List<Problem> ofDiscovery =
-                Diagnoser.diagnose(node.members(), node.catalog(), pod.history.observations(), null, false, null);
+        List<Problem> ofDiscovery = Diagnoser.diagnose(
+                node.members(), node.catalog(), pod.history.observations(), null, false, null, any -> false);
         Diagnosis diagnosis = new CallDiagnoser(node.catalog(), pod.history.terminatedInstances())
                 .diagnose(ofDiscovery, fetch.now(), node.self().address());
         problems = throughBytes(new ReadOnlyRequest.Diagnose(), Optional.of(diagnosis))

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.gossipdiscovery.calls.Dice;
+import io.gossipdiscovery.internal.balancer.DownService;
 import io.gossipdiscovery.internal.balancer.Unresponsive.Failure;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.sim.network.LinkQuality;
@@ -16,6 +17,7 @@ import io.gossipdiscovery.system.CallingRun.Kind;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,8 +45,35 @@ class UnresponsiveInstanceTest {
         run.run(2, true, 87, any -> End.TIMEOUT);
 
         NodeProcess shop = run.world.platform.processes.get(1);
-        assertThat(shop.answers.outages(shop.catalog(), shop.nanoTime()).get(Platform.ORDERS))
+        assertThat(shop.answers
+                        .downServices(shop.catalog(), any -> false, shop.nanoTime())
+                        .get(0)
+                        .length())
                 .isBetween(Duration.ofSeconds(85), Duration.ofSeconds(87));
+    }
+
+    @RandomSeeds(100)
+    void aServiceIsDownExactlyWhileNoInstanceAnswers(long seed) {
+        int instances = new Dice(-seed).whole(1, 4);
+        CallingRun run = new CallingRun(seed, instances);
+        NodeProcess shop = run.world.platform.processes.get(instances);
+        double rate = run.dice.logUniform(0.5, 20);
+        Supplier<List<DownService>> down =
+                () -> shop.answers.downServices(shop.catalog(), any -> false, shop.nanoTime());
+        run.run(rate, true, 10, any -> End.FAST);
+
+        for (int i = 0; i < instances; i++) {
+            run.run(rate, run.dice.chance(0.5), 45, any -> End.FAST);
+            assertThat(down.get()).as("with %d faulty instances", i).isEmpty();
+            run.faults.put(
+                    run.program(i), run.dice.chance(0.2) ? new End(Kind.PROXY_ERROR, 1) : run.dice.oneOf(FAULTS));
+        }
+        run.run(rate, run.dice.chance(0.5), 60, any -> End.FAST);
+        assertThat(down.get()).hasSize(1);
+
+        run.faults.clear();
+        run.run(rate, true, 5, any -> End.FAST);
+        assertThat(down.get()).isEmpty();
     }
 
     @RandomSeeds(100)

@@ -13,6 +13,7 @@ import io.gossipdiscovery.internal.report.calls.CallGraph.Missing;
 import io.gossipdiscovery.internal.report.calls.CallGraph.UncountedEdge;
 import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.ProblemKind;
 import java.time.Instant;
@@ -138,6 +139,17 @@ public record ClusterDiagnosis(
                         it.kind() == ProblemKind.MISSING_SERVICE && it.subject().equalsIgnoreCase(service))
                 .map(Problem::text)
                 .findFirst();
+    }
+
+    /** Returns the applications whose calls an instance, or its whole service, does not answer. */
+    public List<String> unansweredCallers(Instance instance) {
+        return diagnosis.stream()
+                .filter(it -> it.kind() == ProblemKind.INSTANCE_UNREACHABLE
+                        && it.service().equalsIgnoreCase(instance.service()))
+                .filter(it -> it.affectsCalls() || it.subject().equals(instance.name()))
+                .flatMap(it -> it.affected().stream())
+                .distinct()
+                .toList();
     }
 
     /** Returns a line for each problem. */

@@ -83,8 +83,13 @@ public final class RecordCodec implements RecordHints {
             case LABELS -> ((Labels) value).write(out);
             case INSTANCE -> InstanceCodec.write(out, (Instance) value);
             case PROBLEM -> {
-                out.text(((NodeProblem) value).kind().name(), Limits.NAME_BYTES);
-                out.text(((NodeProblem) value).detail(), Limits.VALUE_BYTES);
+                NodeProblem problem = (NodeProblem) value;
+                out.text(problem.kind().name(), Limits.NAME_BYTES);
+                out.text(problem.detail(), Limits.VALUE_BYTES);
+                if (!problem.service().isEmpty()) {
+                    out.text(problem.service(), Limits.VALUE_BYTES);
+                    out.text(problem.instance(), Limits.VALUE_BYTES);
+                }
             }
             default -> throw new IllegalArgumentException("no record has the kind " + kind);
         }
@@ -117,10 +122,12 @@ public final class RecordCodec implements RecordHints {
     private static @Nullable NodeProblem readProblem(Codec in) {
         String name = in.text("", Limits.NAME_BYTES);
         String detail = in.text("", Limits.VALUE_BYTES);
+        String service = in.hasRemaining() ? in.text("", Limits.VALUE_BYTES) : "";
+        String instance = in.hasRemaining() ? in.text("", Limits.VALUE_BYTES) : "";
         return Arrays.stream(ProblemKind.values())
                 .filter(kind -> kind.name().equals(name))
                 .findFirst()
-                .map(kind -> new NodeProblem(kind, detail))
+                .map(kind -> new NodeProblem(kind, detail, service, instance))
                 .orElse(null);
     }
 

@@ -42,6 +42,9 @@ final class MemberHistory {
     Agreement agreement = Agreement.UNKNOWN;
     boolean isReachedIndirectly;
 
+    /** Whether the connection of the latest probe was refused. */
+    boolean refuses;
+
     @Nullable
     Instant lastReply;
 
@@ -197,6 +200,7 @@ final class MemberHistory {
 
     void probeEnded(ProbeResult report) {
         Kind last = steps.isEmpty() ? null : steps.get(steps.size() - 1).kind();
+        refuses = !report.isAnswered() && report.tcp() == ProbeResult.TcpAnswer.REFUSED;
         if (report.isAnswered()) {
             lastReply = history.now();
             isReachedIndirectly = report.replyPath() == ProbeResult.ReplyPath.HELPER;

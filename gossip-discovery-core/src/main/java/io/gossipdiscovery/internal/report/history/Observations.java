@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param terminated the instances that have ended in the last hour, oldest first
  * @param crashes the latest crashes, oldest first, including those of instances that have come back
  * @param isolatedSince since when no peer has replied, or null
+ * @param doAllPeersRefuse whether all other live members refuse connections
  * @param rejections the hosts whose packets the node has dropped
  */
 public record Observations(
@@ -29,4 +30,5 @@ public record Observations(
         List<TerminatedInstance> terminated,
         List<TerminatedInstance> crashes,
         @Nullable Instant isolatedSince,
+        boolean doAllPeersRefuse,
         List<NodeActivity.RejectedSender> rejections) {}

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.internal.report.history;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +51,7 @@ public record TerminatedInstance(
 
     /**
      * Returns the instances of a service that have died, and that neither the catalog still has nor
-     * a later process has restarted at their address. They are shown beside the running ones.
+     * a later process has replaced. They are shown beside the running ones.
      *
      * @param ended the terminated instances of the service, oldest first
      */
@@ -67,6 +69,20 @@ public record TerminatedInstance(
                 .filter(it -> hosts.contains(it.instance().host())
                         || nodes.contains(it.node().address()))
                 .forEach(it -> dead.removeIf(gone -> gone.sharesAddress(it.node(), it.instance())));
+        // Each process that has started after a crash replaces one instance, once it is healthy. If it crashes too,
+        // only its own crash remains.
+        Stream.concat(
+                        listed.stream()
+                                .filter(it -> !dead.isEmpty() && Router.isHealthy(List.of(it)))
+                                .map(CatalogEntry::node),
+                        dead.stream().map(TerminatedInstance::node))
+                .map(NodeId::started)
+                .sorted()
+                .toList()
+                .forEach(start -> dead.stream()
+                        .filter(it -> it.at.isBefore(start))
+                        .reduce((earlier, later) -> later)
+                        .ifPresent(dead::remove));
         return dead;
     }
 

@@ -2,16 +2,18 @@ package io.gossipdiscovery.internal.report.problems;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.internal.balancer.AnswerTracker;
-import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.DownService;
 import io.gossipdiscovery.internal.balancer.Unresponsive;
-import io.gossipdiscovery.internal.report.history.OutageTracker;
+import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.NodeProblem;
 import io.gossipdiscovery.model.Subscription;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The load balancers of a member or a client, and what they report to it about their calls. Thread-safe. No method blocks. */
 public final class Callers {
@@ -19,6 +21,7 @@ public final class Callers {
     private final MissingServiceTracker missingServices = new MissingServiceTracker();
     private final AnswerTracker answers;
     private volatile List<Unresponsive> unresponsive = List.of();
+    private volatile List<DownService> down = List.of();
     private volatile boolean avoidsUnresponsive = true;
 
     /** Takes the arguments of an {@link AnswerTracker}. */
@@ -76,22 +79,43 @@ public final class Callers {
         return unresponsive;
     }
 
-    /** Updates and returns {@link #unresponsive}. */
-    public List<Unresponsive> review(Catalog catalog) {
-        unresponsive = answers.review(catalog, System.nanoTime());
-        return unresponsive;
+    /** Returns the services that keep failing all calls of this application. */
+    public List<DownService> downServices() {
+        return down;
     }
 
     /**
-     * Returns for how long the calls of a client have found no instance of a service that had one, or none that answers. A
-     * client has no history of the cluster, and tells no member about its calls.
+     * Updates {@link #unresponsive} and {@link #downServices}.
+     *
+     * @param certain the cause that makes a service down at once, if any does
      */
-    public Map<String, Duration> outagesOfClient(Catalog catalog, Instant now, long nowNanos) {
-        Map<String, Duration> all = answers.outages(catalog, nowNanos);
-        missingServices.list(now).stream()
-                .filter(it -> it.isMissing(now) && !OutageTracker.isAvailable(catalog, it.service()))
-                .filter(it -> Caller.balancersOf(it.service(), list()).anyMatch(Balancer::hasHadInstance))
-                .forEach(it -> all.put(it.service(), Duration.between(it.first(), now)));
-        return all;
+    public void review(Catalog catalog, DownService.@Nullable Cause certain) {
+        unresponsive = answers.review(catalog, System.nanoTime());
+        down = answers.downServices(catalog, it -> it.cause() == certain, System.nanoTime());
+    }
+
+    /**
+     * Describes the services that are down although they have instances, and then the other instances that do not answer.
+     *
+     * @param caller how the sentences name this application
+     * @param isReachedIndirectly tells whether only other members reach the node at an address
+     */
+    public List<NodeProblem> problems(String caller, Predicate<Address> isReachedIndirectly) {
+        List<DownService> services = down.stream()
+                .filter(it -> it.cause() != DownService.Cause.NO_INSTANCE)
+                .toList();
+        return Stream.concat(
+                        services.stream().map(it -> CatalogProblems.describe(caller, it)),
+                        unresponsive.stream()
+                                .filter(it -> services.stream()
+                                        .noneMatch(all -> all.service()
+                                                .equalsIgnoreCase(
+                                                        it.entry().instance().service())))
+                                .map(it -> CatalogProblems.describe(
+                                        caller,
+                                        it,
+                                        isReachedIndirectly.test(
+                                                it.entry().node().address()))))
+                .toList();
     }
 }

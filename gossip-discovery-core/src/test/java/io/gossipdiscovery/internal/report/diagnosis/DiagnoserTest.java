@@ -25,11 +25,13 @@ import io.gossipdiscovery.model.ProblemKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,6 +46,7 @@ class DiagnoserTest {
 
     private final Map<String, Member> members = new LinkedHashMap<>();
     private CatalogKeeper keeper = new CatalogKeeper();
+    private final Set<String> answering = new HashSet<>();
     private Instant now = START;
     private final History history = new History(new NodeId(Address.v4(1, 1), 1), () -> now, () -> 0, event -> {});
 
@@ -359,20 +362,6 @@ class DiagnoserTest {
                         tuple("tax", Reason.CRASHED));
     }
 
-    @Test
-    void anOutageNamesTheHostThatHasTriedToJoinWithAnotherClusterName() {
-        history.packetRejected(Address.parse("10.9.9.8:7946"), DropReason.CLUSTER);
-        pass(120);
-        set("tax-1", MemberStatus.LEFT, InstanceStatus.DRAINING);
-        pass(10);
-        history.packetRejected(Address.parse("10.9.9.9:7946"), DropReason.CLUSTER);
-
-        assertThat(texts())
-                .singleElement()
-                .asString()
-                .endsWith("was stopped. A program at 10.9.9.9 has tried to join with another cluster name.");
-    }
-
     @ParameterizedTest
     @CsvSource({
         "UNKNOWN_KEY, 5, 1",
@@ -438,6 +427,33 @@ class DiagnoserTest {
                 "The alarms of 1,000 members take %d microseconds%n", (System.nanoTime() - startNanos) / 100_000);
     }
 
+    @Test
+    void callersThatGetNoAnswerShareOneEntryWhichBlamesThemIfThisNodeGetsAnswers() {
+        NodeProblem down = new NodeProblem(ProblemKind.INSTANCE_UNREACHABLE, "No answer.", "tax", "");
+        announce("cart-1", List.of(down, new NodeProblem(down.kind(), "One is silent.", "orders", "orders-1")));
+        announce("billing-1", List.of(down));
+
+        assertThat(diagnose())
+                .map(Problem::subject, Problem::service, Problem::affected, Problem::affectsCalls)
+                .containsExactly(
+                        tuple("tax", "tax", List.of("billing", "cart"), true),
+                        tuple("orders-1", "orders", List.of("cart"), false));
+
+        answering.add("tax");
+        assertThat(diagnose().get(0))
+                .extracting(Problem::service, Problem::services, Problem::affectsCalls)
+                .containsExactly("billing", List.of("tax"), true);
+    }
+
+    @Test
+    void theSentenceOfAnEarlierReleaseIsAWarning() {
+        announce("cart-1", ProblemKind.INSTANCE_UNREACHABLE, "cart gets no answer from tax.");
+
+        assertThat(diagnose())
+                .map(Problem::summary, Problem::affectsCalls)
+                .containsExactly(tuple("cart gets no answer from tax.", false));
+    }
+
     private void failToStart(String name) {
         start(name, InstanceStatus.STARTING);
         Member member = members.get(name);
@@ -484,9 +500,13 @@ class DiagnoserTest {
     }
 
     private void announce(String member, ProblemKind kind, String... details) {
+        announce(
+                member,
+                Stream.of(details).map(detail -> new NodeProblem(kind, detail)).toList());
+    }
+
+    private void announce(String member, List<NodeProblem> problems) {
         Member it = members.get(member);
-        List<NodeProblem> problems =
-                Stream.of(details).map(detail -> new NodeProblem(kind, detail)).toList();
         members.put(
                 member,
                 new Member(
@@ -531,7 +551,13 @@ class DiagnoserTest {
 
     private List<Problem> diagnose() {
         return Diagnoser.diagnose(
-                List.copyOf(members.values()), keeper.catalog(), history.observations(), null, false, null);
+                List.copyOf(members.values()),
+                keeper.catalog(),
+                history.observations(),
+                null,
+                false,
+                null,
+                answering::contains);
     }
 
     private List<String> texts() {

@@ -10,6 +10,7 @@ import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.EventDescri
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.FiguresDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.InstanceDescriptor;
 import io.gossipdiscovery.spring.internal.actuator.ClusterDescriptor.MemberDescriptor;
+import io.gossipdiscovery.spring.internal.actuator.ServiceDescriptor.TerminationDescriptor;
 import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.loadbalancer.Balancers;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
@@ -109,6 +110,11 @@ public final class ClusterReporter {
                 members,
                 services,
                 services != null ? new ServiceDescriber(describer).absent(services) : null,
+                hasChanged
+                        ? running.history().terminatedInstances().stream()
+                                .map(TerminationDescriptor::of)
+                                .toList()
+                        : null,
                 hasChanged ? EventDescriptor.listOf(running.history().entries()) : null,
                 hasChanged ? running.diagnostics().counters() : null,
                 figures,

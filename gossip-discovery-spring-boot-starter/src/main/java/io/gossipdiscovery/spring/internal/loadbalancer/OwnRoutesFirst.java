@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.springframework.cloud.gateway.handler.AsyncPredicate;
 import org.springframework.cloud.gateway.handler.predicate.PathRoutePredicateFactory;
 import org.springframework.cloud.gateway.route.CachingRouteLocator;
@@ -79,26 +80,28 @@ public final class OwnRoutesFirst {
                 .all(isMatch -> !isMatch);
     }
 
-    /** Adds the request as a service may read it: decoded, and without empty segments, dot segments and path parameters. */
+    /** Returns the request as it was sent, without empty segments and path parameters, and also without dot segments. */
     private static List<ServerWebExchange> formsOf(ServerWebExchange exchange) {
-        String sent = exchange.getRequest().getURI().getPath();
-        String read = StringUtils.cleanPath(sent.replaceAll(";[^/]*", "").replaceAll("[/\\\\]+", "/"));
-        if (read.equals(sent) && !exchange.getRequest().getPath().value().contains("%")) {
-            return List.of(exchange);
-        }
+        String sent = exchange.getRequest().getPath().value();
+        String plain = sent.replaceAll(";[^/]*", "").replaceAll("/+", "/");
+        String clean = StringUtils.cleanPath(UriUtils.decode(plain, UTF_8).replaceAll("[/\\\\]+", "/"));
+        return Stream.of(sent, plain, UriUtils.encodePath(clean, UTF_8))
+                .distinct()
+                .map(it -> it.equals(sent) ? exchange : withPath(exchange, it))
+                .toList();
+    }
+
+    private static ServerWebExchange withPath(ServerWebExchange exchange, String path) {
         // The predicates keep the parsed path among the attributes.
         Map<String, Object> attributes = new HashMap<>(exchange.getAttributes());
         attributes.remove(ServerWebExchangeUtils.GATEWAY_PREDICATE_PATH_CONTAINER_ATTR);
-        return List.of(
-                exchange,
-                new ServerWebExchangeDecorator(exchange.mutate()
-                        .request(it -> it.path(UriUtils.encodePath(read, UTF_8)))
-                        .build()) {
-                    @Override
-                    public Map<String, Object> getAttributes() {
-                        return attributes;
-                    }
-                });
+        return new ServerWebExchangeDecorator(
+                exchange.mutate().request(it -> it.path(path)).build()) {
+            @Override
+            public Map<String, Object> getAttributes() {
+                return attributes;
+            }
+        };
     }
 
     /** Tests a route as the gateway does: the predicate {@code Weight} reads the id, and a failure is no match. */

@@ -140,7 +140,7 @@ public final class PriorityBalancer<T> {
      */
     public void foundNoInstance(long nowNanos) {
         window.addError(Symptom.NO_INSTANCE, nowNanos);
-        engine.markCalled(nowNanos);
+        engine.foundNoInstance(nowNanos);
     }
 
     /** Returns what this balancer knows about each instance, and where its calls go. */

@@ -202,13 +202,14 @@ public final class CallSurvey {
         return List.copyOf(edges);
     }
 
-    /** A service with a problem shows the counts that the problem states, so that the two agree. */
+    /** Prefers the counts of the callers, which outlast the instances and include the calls that found none. */
     private ServiceMetrics metricsOf(ServiceCounts it, List<ServiceAnomaly> anomalies) {
-        boolean showsCallers = anomalies.stream()
-                .filter(found -> found.counts() == it)
-                .findFirst()
-                .map(found -> found.called() != null)
-                .orElseGet(() -> !it.hasOtherClients());
+        boolean showsCallers = !it.hasOtherClients()
+                || anomalies.stream()
+                        .filter(found -> found.counts() == it)
+                        .findFirst()
+                        .filter(found -> found.called() != null)
+                        .isPresent();
         return GraphMetrics.ofService(
                 it, showsCallers, errorsOf(anomalies, it.service()).isPresent(), now);
     }

@@ -19,6 +19,9 @@ import java.util.List;
 /** Computes the metrics of a {@link CallGraph} from the counts of the members. */
 public final class GraphMetrics {
 
+    /** From this many calls on, a rate covers only the time since the first one. */
+    private static final int MIN_CALLS_OF_START = 20;
+
     private GraphMetrics() {}
 
     /**
@@ -43,7 +46,7 @@ public final class GraphMetrics {
                 served.members().stream().map(it -> ofInstance(it, now)).toList());
     }
 
-    /** Covers less than a minute if all members have started since. */
+    /** Covers less than a minute if all members have started since, or the calls have. */
     public static Metrics ofLastMinute(MemberGroup<?> all, Instant now) {
         return ofLastMinute(all.scaled(), Collections.min(startsOf(all)), now);
     }
@@ -56,6 +59,10 @@ public final class GraphMetrics {
     private static Metrics ofLastMinute(CallSeries series, Instant started, Instant now) {
         long uptime = Duration.between(started, now).toSeconds();
         CallCounts it = series.between(0, CallSeries.MINUTE);
+        if (it.calls() >= MIN_CALLS_OF_START) {
+            CallSeries.Bucket first = series.buckets().get(series.buckets().size() - 1);
+            uptime = Math.min(uptime, (first.fromAge() + first.toAge() + 1) / 2);
+        }
         return new Metrics(
                 it.calls(),
                 uptime > 0 && uptime < CallSeries.MINUTE ? (int) uptime : CallSeries.MINUTE,

@@ -530,7 +530,13 @@ class CallDiagnoserTest {
 
     private Diagnosis diagnose(String failure, Problem notJoined, Diagnosis surveyed) {
         List<Problem> ofDiscovery = Diagnoser.diagnose(
-                List.copyOf(members.values()), keeper.catalog(), history.observations(), failure, false, notJoined);
+                List.copyOf(members.values()),
+                keeper.catalog(),
+                history.observations(),
+                failure,
+                false,
+                notJoined,
+                any -> false);
         return new CallDiagnoser(keeper.catalog(), history.terminatedInstances())
                 .diagnose(ofDiscovery, surveyed, Address.v4(1, 1));
     }

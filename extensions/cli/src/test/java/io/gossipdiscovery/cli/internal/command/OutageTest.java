@@ -1,9 +1,16 @@
 package io.gossipdiscovery.cli.internal.command;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
+import io.gossipdiscovery.internal.balancer.Balancer;
+import io.gossipdiscovery.internal.balancer.Call;
+import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -112,13 +119,17 @@ class OutageTest {
             Node caller = other.start("cart", "");
             Node stock = other.start("stock", "");
             Instance instance = stock.registered().get(0);
-            TestCluster.await(() -> {
-                caller.reportUnreachable(stock.self(), instance);
-                return !stock.diagnostics().unreachableInstances().isEmpty();
-            });
-            Result unreachable = other.run("explain", "stock");
-            assertThat(unreachable.code()).isEqualTo(1);
-            assertThat(unreachable.out()).contains("A caller could not connect to stock-2 at 127.0.0.1:8002");
+            Balancer<Instance> balancer = new Balancer<>(Target::of, any -> "", Rules.DEFAULT, () -> 0.5);
+            caller.callers().add(Caller.of("stock", balancer));
+            long now = System.nanoTime();
+            balancer.start(instance, Call.Listener.NONE, now - SECONDS.toNanos(40))
+                    .end(Outcome.TIMEOUT, now);
+            TestCluster.await(() -> other.run("services").code() == 1);
+            Result silent = other.run("explain", "stock");
+            assertThat(silent.code()).isEqualTo(1);
+            assertThat(silent.out())
+                    .contains("yes, but it does not answer cart", "gets no answer from any instance of stock");
+            assertThat(other.run("explain", "stock-2").code()).isEqualTo(1);
 
             stock.register(instance.withStatus(InstanceStatus.DOWN));
             TestCluster.await(() -> caller.select("stock").instances().isEmpty()

@@ -1,0 +1,105 @@
+package io.gossipdiscovery.internal.balancer;
+
+import static java.util.concurrent.TimeUnit.HOURS;
+import static java.util.concurrent.TimeUnit.MINUTES;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls to a service since any of its instances last served one. A call counts once it has failed, or has waited
+ * longer than the service usually needs. Guarded by the balancer.
+ */
+final class ServiceSilence {
+    /** A silence ends after this time without a call that counts, because the application no longer calls the service. */
+    private static final long IDLE_NANOS = MINUTES.toNanos(2);
+
+    /** How long the duration of the longest answered call is remembered. */
+    private static final long LONGEST_NANOS = HOURS.toNanos(1);
+
+    /** Whether the catalog has ever listed an instance. A gateway may take any other name from a request. */
+    boolean wasListed;
+
+    @Nullable
+    Long servedNanos;
+
+    private @Nullable Long sinceNanos;
+    private long lastNanos;
+    private DownService.Cause cause = DownService.Cause.NO_ANSWER;
+
+    /** The oldest call that does not count yet. */
+    private @Nullable Call<?> next;
+
+    /** The oldest call that certainly still waits. It stands for the calls that a blocked application cannot make. */
+    private @Nullable Call<?> blocking;
+
+    private long longestNanos;
+    private long longestAtNanos;
+
+    void started(Call<?> call) {
+        countOverdue(call.startNanos);
+        next = next == null ? call : next;
+    }
+
+    void blocks(Call<?> call) {
+        blocking = blocking == null && !call.hasEnded ? call : blocking;
+    }
+
+    void ended(Call<?> call, Outcome outcome, @Nullable ConnectionFailure failure, long nowNanos) {
+        long duration = nowNanos - call.startNanos;
+        next = next == call ? null : next;
+        blocking = blocking == call ? null : blocking;
+        if (failure == null && !outcome.isUnanswered() && outcome != Outcome.UNAVAILABLE) {
+            servedNanos = nowNanos;
+            sinceNanos = null;
+            next = null;
+            blocking = null;
+            if (duration > longestNanos || nowNanos - longestAtNanos > LONGEST_NANOS) {
+                longestNanos = duration;
+                longestAtNanos = nowNanos;
+            }
+        } else if (outcome != Outcome.ABANDONED || isOverdue(call, nowNanos)) {
+            cause = DownService.Cause.of(failure);
+            count(call.startNanos, nowNanos);
+        }
+    }
+
+    void foundNoInstance(long nowNanos) {
+        cause = DownService.Cause.NO_INSTANCE;
+        count(nowNanos, nowNanos);
+    }
+
+    /** Returns the silence if it lasts, however short it is. */
+    Optional<DownService> of(String service, long nowNanos) {
+        countOverdue(nowNanos);
+        return sinceNanos != null && wasListed && nowNanos - lastNanos < IDLE_NANOS
+                ? Optional.of(new DownService(service, cause, Duration.ofNanos(lastNanos - sinceNanos)))
+                : Optional.empty();
+    }
+
+    private void countOverdue(long nowNanos) {
+        if (next != null && isOverdue(next, nowNanos)) {
+            cause = DownService.Cause.NO_ANSWER;
+            count(next.startNanos, next.startNanos);
+            next = null;
+        }
+        if (blocking != null && isOverdue(blocking, nowNanos) && nowNanos - blocking.startNanos > 2 * longestNanos) {
+            count(blocking.startNanos, nowNanos);
+        }
+    }
+
+    /** Before the first answer, nobody knows how long a call needs. */
+    private static boolean isOverdue(Call<?> call, long nowNanos) {
+        return call.record.group.usualNanos() > 0 && call.record.group.isHanging(nowNanos - call.startNanos);
+    }
+
+    private void count(long fromNanos, long toNanos) {
+        if (sinceNanos == null || fromNanos - lastNanos >= IDLE_NANOS) {
+            sinceNanos = servedNanos != null && servedNanos - fromNanos > 0 ? servedNanos : (Long) fromNanos;
+            lastNanos = toNanos;
+        } else if (toNanos - lastNanos > 0) {
+            lastNanos = toNanos;
+        }
+    }
+}
