@@ -9,6 +9,7 @@ import io.gossipdiscovery.calls.internal.balancer.CandidateSubset;
 import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.integration.Callers.Caller;
+import io.gossipdiscovery.internal.balancer.CallStatistics;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.ServiceBalancers;
@@ -172,10 +173,8 @@ class OutlierInstanceTest {
                     .findAny()
                     .orElse(null);
             if (good != null && polls.incrementAndGet() > 500) {
-                Duration usual = balancer.snapshot(now)
-                        .statistics()
-                        .get(CalledService.targetOf(good))
-                        .time();
+                CallStatistics seen = balancer.snapshot(now).statistics().get(CalledService.targetOf(good));
+                Duration usual = seen == null ? Duration.ZERO : seen.time();
                 balancer.start(good, now - usual.toNanos()).end(Outcome.SUCCESS, now);
             }
             return picks.stream().noneMatch(it -> it.getPort() == sick.port());

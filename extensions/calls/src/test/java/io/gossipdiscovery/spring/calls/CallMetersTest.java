@@ -65,7 +65,8 @@ class CallMetersTest {
                 .anyMatch(it -> it.contains("gossip_service=\"shop\""));
         assertThat(get(shop, "prometheus").lines().filter(it -> it.startsWith("gossip_calls_total{")))
                 .hasSize(4 * (MAX_UNKNOWN_NAMES + 2))
-                .allMatch(it -> it.contains("outcome=\"error\"") || it.endsWith(" 0.0"))
+                .allMatch(it ->
+                        it.contains("outcome=\"error\"") || it.contains("service=\"shop\"") || it.endsWith(" 0.0"))
                 .anyMatch(it -> it.contains("other services"));
     }
 

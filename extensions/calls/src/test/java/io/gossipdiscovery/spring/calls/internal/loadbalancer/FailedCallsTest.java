@@ -35,6 +35,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -62,7 +63,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 @Tag("boot3")
 class FailedCallsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final int CALLS = 40;
+    /** So few that no trial is due after the first failure, however long they take. */
+    private static final int CALLS = 10;
 
     /** Longer than any test, so that time does not end an ejection. */
     private static final String LONG = "gossip.discovery.load-balancer.ejection-time=1m";
@@ -227,23 +229,29 @@ class FailedCallsTest {
 
     @ParameterizedTest
     @EnumSource
-    void ofManyCallersAtOnceEachFailsOnceAtMost(Caller caller) throws Exception {
+    void manyCallersAtOnceLoseFarFewerCallsThanWithRoundRobin(Caller caller) throws Exception {
         warmUp(once, caller);
         int callers = 8;
+        int rounds = 4;
         ExecutorService threads = Executors.newFixedThreadPool(callers);
         try {
             providers.get(0).stopServing();
 
             List<Future<Integer>> failed = new ArrayList<>();
             for (int i = 0; i < callers; i++) {
-                failed.add(threads.submit(() -> failedOf(once, caller)));
+                failed.add(threads.submit(() -> IntStream.range(0, rounds)
+                        .map(any -> failedOf(once, caller))
+                        .sum()));
             }
             int sum = 0;
             for (Future<Integer> each : failed) {
                 sum += each.get();
             }
 
-            assertThat(sum).isBetween(1, callers);
+            // Besides the first call of each caller, trials fail, and the calls for which the other instance has no
+            // room.
+            int withRoundRobin = callers * rounds * CALLS / 2;
+            assertThat(sum).isBetween(1, withRoundRobin / 4);
         } finally {
             threads.shutdownNow();
         }

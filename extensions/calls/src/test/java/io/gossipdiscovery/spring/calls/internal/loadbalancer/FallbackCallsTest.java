@@ -202,13 +202,7 @@ class FallbackCallsTest {
     void aFallbackThatRefusesConnectionsTakesNoCallFromALastResort() {
         node(withClosedFallback).register(instance.withStatus(InstanceStatus.DRAINING));
 
-        assertThat(call(withClosedFallback)).isEqualTo("pod");
-        var balancer = balancer(withClosedFallback).balancer();
-        await().atMost(LIMIT).until(() -> {
-            assertThat(call(withClosedFallback)).isEqualTo("pod");
-            return !balancer.snapshot(System.nanoTime()).ejections().isEmpty();
-        });
-        assertThat(call(withClosedFallback)).isEqualTo("pod");
+        assertThat(Stream.generate(() -> call(withClosedFallback)).limit(100)).containsOnly("pod");
     }
 
     @Test

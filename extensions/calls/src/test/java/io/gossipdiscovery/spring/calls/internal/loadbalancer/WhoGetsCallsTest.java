@@ -42,7 +42,9 @@ import org.springframework.context.annotation.Configuration;
 @Tag("boot3")
 class WhoGetsCallsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final int CALLS = 20;
+    /** So few that no trial is due after the first failure, however long they take. */
+    private static final int CALLS = 10;
+
     private static final String NO_RETRY = "spring.cloud.loadbalancer.retry.enabled=false";
     private static final Applications APPLICATIONS = new Applications(Applications.LOAD_BALANCER);
     private static final AtomicInteger SERVICES = new AtomicInteger();
