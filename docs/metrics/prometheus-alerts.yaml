@@ -21,7 +21,9 @@ groups:
             and on (gossip_cluster, namespace, gossip_service, caller) ALERTS{alertname="GossipServiceDown", alertstate="firing"}
             and on (gossip_cluster, namespace, gossip_service) (gossip_callable_instances == 0 and last_over_time(gossip_callable_instances[75s])))
             or
-          max by (gossip_cluster, namespace, gossip_service, caller) (last_over_time(gossip_outage_seconds{caller!=""}[1h]) >= 30 and on (job, instance) up == 0)
+          max by (gossip_cluster, namespace, gossip_service, caller) (last_over_time(gossip_outage_seconds{caller!=""}[1h]) >= 30
+            and on (job, instance) up == 0
+            and on (job, instance) changes(gossip_start_time_seconds[1h]) == 0)
         labels:
           severity: critical
         annotations:

@@ -16,12 +16,10 @@ final class ServedCalls {
     private static final long SERVING_NANOS = SECONDS.toNanos(2);
 
     /** When the instance last served a call, or null if it never has. */
-    @Nullable
-    Long servedNanos;
+    private @Nullable Long servedNanos;
 
     /** When the first call started that the instance has not served since, or null if there is none. */
-    @Nullable
-    Long unservedNanos;
+    private @Nullable Long unservedNanos;
 
     /** When the first of those calls started that has caused no ping yet, or null if there is none. */
     @Nullable

@@ -2,8 +2,12 @@ package io.gossipdiscovery.internal.balancer;
 
 import static java.util.concurrent.TimeUnit.HOURS;
 import static java.util.concurrent.TimeUnit.MINUTES;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.gossipdiscovery.catalog.CatalogEntry;
+import io.gossipdiscovery.internal.catalog.Router;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -15,11 +19,16 @@ final class ServiceSilence {
     /** A silence ends after this time without a call that counts, because the application no longer calls the service. */
     private static final long IDLE_NANOS = MINUTES.toNanos(2);
 
+    /** A single call counts only after this time, because it may be an export. */
+    private static final long BLOCKING_NANOS = SECONDS.toNanos(50);
+
     /** How long the duration of the longest answered call is remembered. */
     private static final long LONGEST_NANOS = HOURS.toNanos(1);
 
     /** Whether the catalog has ever listed an instance. A gateway may take any other name from a request. */
-    boolean wasListed;
+    private boolean wasListed;
+
+    private boolean isHealthy;
 
     @Nullable
     Long servedNanos;
@@ -33,6 +42,9 @@ final class ServiceSilence {
 
     /** The oldest call that certainly still waits. It stands for the calls that a blocked application cannot make. */
     private @Nullable Call<?> blocking;
+
+    /** How long a call may wait. It is unknown before the first success, and outlasts the instances. */
+    private double overdueNanos = Double.POSITIVE_INFINITY;
 
     private long longestNanos;
     private long longestAtNanos;
@@ -52,6 +64,7 @@ final class ServiceSilence {
         blocking = blocking == call ? null : blocking;
         if (failure == null && !outcome.isUnanswered() && outcome != Outcome.UNAVAILABLE) {
             servedNanos = nowNanos;
+            overdueNanos = call.record.group.usualNanos() > 0 ? call.record.group.hangingNanos() : overdueNanos;
             sinceNanos = null;
             next = null;
             blocking = null;
@@ -71,7 +84,15 @@ final class ServiceSilence {
     }
 
     /** Returns the silence if it lasts, however short it is. */
-    Optional<DownService> of(String service, long nowNanos) {
+    Optional<DownService> of(String service, List<CatalogEntry> listed, long nowNanos) {
+        boolean wasHealthy = isHealthy;
+        isHealthy = Router.isHealthy(listed);
+        wasListed |= !listed.isEmpty();
+        if (isHealthy && cause == DownService.Cause.NO_INSTANCE) {
+            // The service has come back, or else the application's own filters and checks reject all its instances.
+            sinceNanos = wasHealthy ? sinceNanos : null;
+            cause = DownService.Cause.NO_ANSWER;
+        }
         countOverdue(nowNanos);
         return sinceNanos != null && wasListed && nowNanos - lastNanos < IDLE_NANOS
                 ? Optional.of(new DownService(service, cause, Duration.ofNanos(lastNanos - sinceNanos)))
@@ -84,14 +105,15 @@ final class ServiceSilence {
             count(next.startNanos, next.startNanos);
             next = null;
         }
-        if (blocking != null && isOverdue(blocking, nowNanos) && nowNanos - blocking.startNanos > 2 * longestNanos) {
+        if (blocking != null
+                && isOverdue(blocking, nowNanos)
+                && nowNanos - blocking.startNanos > Math.max(BLOCKING_NANOS, 2 * longestNanos)) {
             count(blocking.startNanos, nowNanos);
         }
     }
 
-    /** Before the first answer, nobody knows how long a call needs. */
-    private static boolean isOverdue(Call<?> call, long nowNanos) {
-        return call.record.group.usualNanos() > 0 && call.record.group.isHanging(nowNanos - call.startNanos);
+    private boolean isOverdue(Call<?> call, long nowNanos) {
+        return nowNanos - call.startNanos > overdueNanos;
     }
 
     private void count(long fromNanos, long toNanos) {

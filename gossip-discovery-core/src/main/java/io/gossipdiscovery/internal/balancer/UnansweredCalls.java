@@ -45,7 +45,6 @@ final class UnansweredCalls {
     private final Totals totals;
 
     private int calls;
-
     private long firstNanos;
     private long lastNanos;
 
@@ -110,7 +109,6 @@ final class UnansweredCalls {
 
     void clear() {
         calls = 0;
-
         ejection = null;
         isNodeSilent = false;
     }

@@ -151,12 +151,40 @@ class AnswerTrackerTest {
             stock.pass(ofSeconds(1));
         }
 
-        assertThat(tracker.downServices(CatalogSnapshot.empty(), any -> true, stock.now))
+        assertThat(tracker.downServices(CatalogSnapshot.empty(), DownService.Cause.NO_INSTANCE, stock.now))
                 .isEmpty();
     }
 
+    @Test
+    void callsThatAreOfferedNoInstanceAreAnOutageUntilTheServiceComesBack() {
+        for (int second = 0; second < 60; second++) {
+            down();
+            stock.balancer.foundNoInstance(stock.now);
+            stock.pass(ofSeconds(1));
+        }
+        assertThat(down()).map(DownService::cause).containsExactly(DownService.Cause.NO_ANSWER);
+
+        stock.balancer.foundNoInstance(stock.now);
+        assertThat(tracker.downServices(CatalogSnapshot.empty(), null, stock.now))
+                .map(DownService::cause)
+                .containsExactly(DownService.Cause.NO_INSTANCE);
+        assertThat(down()).isEmpty();
+    }
+
+    @Test
+    void replacementsThatHangTooAreAnOutage() {
+        stock.callFor(10);
+        tracker.review(catalog, stock.now);
+        tracker.review(CatalogSnapshot.empty(), stock.now);
+
+        stock.offered.forEach(it -> stock.behaviors.put(it, call -> {}));
+        stock.callFor(35);
+
+        assertThat(down()).hasSize(1);
+    }
+
     private List<DownService> down() {
-        return tracker.downServices(catalog, any -> false, stock.now);
+        return tracker.downServices(catalog, null, stock.now);
     }
 
     @Test

@@ -46,7 +46,7 @@ class UnresponsiveInstanceTest {
 
         NodeProcess shop = run.world.platform.processes.get(1);
         assertThat(shop.answers
-                        .downServices(shop.catalog(), any -> false, shop.nanoTime())
+                        .downServices(shop.catalog(), null, shop.nanoTime())
                         .get(0)
                         .length())
                 .isBetween(Duration.ofSeconds(85), Duration.ofSeconds(87));
@@ -58,8 +58,7 @@ class UnresponsiveInstanceTest {
         CallingRun run = new CallingRun(seed, instances);
         NodeProcess shop = run.world.platform.processes.get(instances);
         double rate = run.dice.logUniform(0.5, 20);
-        Supplier<List<DownService>> down =
-                () -> shop.answers.downServices(shop.catalog(), any -> false, shop.nanoTime());
+        Supplier<List<DownService>> down = () -> shop.answers.downServices(shop.catalog(), null, shop.nanoTime());
         run.run(rate, true, 10, any -> End.FAST);
 
         for (int i = 0; i < instances; i++) {

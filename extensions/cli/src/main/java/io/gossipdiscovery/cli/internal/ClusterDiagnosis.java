@@ -146,6 +146,7 @@ public record ClusterDiagnosis(
         return diagnosis.stream()
                 .filter(it -> it.kind() == ProblemKind.INSTANCE_UNREACHABLE
                         && it.service().equalsIgnoreCase(instance.service()))
+                .filter(it -> it.services().contains(it.service())) // otherwise, the entry points at a caller
                 .filter(it -> it.affectsCalls() || it.subject().equals(instance.name()))
                 .flatMap(it -> it.affected().stream())
                 .distinct()

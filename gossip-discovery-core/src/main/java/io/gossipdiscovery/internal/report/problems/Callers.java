@@ -91,7 +91,7 @@ public final class Callers {
      */
     public void review(Catalog catalog, DownService.@Nullable Cause certain) {
         unresponsive = answers.review(catalog, System.nanoTime());
-        down = answers.downServices(catalog, it -> it.cause() == certain, System.nanoTime());
+        down = answers.downServices(catalog, certain, System.nanoTime());
     }
 
     /**

@@ -47,7 +47,7 @@ public final class ProblemTracker {
     /** The services of {@link #seen} whose calls all go to last resorts. */
     private final Set<String> lastResorts = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
-    private record Key(ProblemKind kind, String subject) {}
+    private record Key(ProblemKind kind, String subject, List<String> services) {}
 
     /** A recently detected problem, and whether it has lasted long enough to be reported. */
     private static final class Tracked {
@@ -99,7 +99,8 @@ public final class ProblemTracker {
         long elapsedNanos = nowNanos - updatedNanos;
         updatedNanos = nowNanos;
         Map<Key, Problem> found = new HashMap<>();
-        find(catalog, members, nowNanos).forEach(it -> found.putIfAbsent(new Key(it.kind(), it.subject()), it));
+        find(catalog, members, nowNanos)
+                .forEach(it -> found.putIfAbsent(new Key(it.kind(), it.subject(), it.services()), it));
         if (found.isEmpty() && tracked.isEmpty()) {
             return List.of();
         }
