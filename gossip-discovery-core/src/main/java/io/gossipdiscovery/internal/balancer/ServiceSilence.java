@@ -5,7 +5,6 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.catalog.Router;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -86,7 +85,7 @@ final class ServiceSilence {
     /** Returns the silence if it lasts, however short it is. */
     Optional<DownService> of(String service, List<CatalogEntry> listed, long nowNanos) {
         boolean wasHealthy = isHealthy;
-        isHealthy = Router.isHealthy(listed);
+        isHealthy = listed.stream().anyMatch(CatalogEntry::isUp);
         wasListed |= !listed.isEmpty();
         if (isHealthy && cause == DownService.Cause.NO_INSTANCE) {
             // The service has come back, or else the application's own filters and checks reject all its instances.

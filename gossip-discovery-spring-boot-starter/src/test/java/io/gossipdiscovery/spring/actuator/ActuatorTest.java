@@ -67,8 +67,7 @@ class ActuatorTest {
                         "problems",
                         "members",
                         "services",
-                        "absent",
-                        "events",
+                        "absent", "ended", "events",
                         "calls",
                         "counters");
         assertThat(JsonPath.<Map<String, Object>>read(json, "$.self"))

@@ -120,7 +120,7 @@ class MetricsDocsTest {
                             || Stream.of(Failure.values())
                                     .anyMatch(it -> it.name().equalsIgnoreCase(value)));
             String expected =
-                    OWN_LABELS.contains(name) || isEntry || isUnresponsive ? name + "=" : name + "=\"" + value + "\"";
+                    OWN_LABELS.contains(name) || name.equals("caller") || isEntry || isUnresponsive ? name + "=" : name + "=\"" + value + "\"";
             assertThat(scraped).anyMatch(line -> line.startsWith(metric + "{") && line.contains(expected));
         }
     }

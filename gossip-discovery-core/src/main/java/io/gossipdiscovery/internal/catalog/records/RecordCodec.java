@@ -122,8 +122,9 @@ public final class RecordCodec implements RecordHints {
     private static @Nullable NodeProblem readProblem(Codec in) {
         String name = in.text("", Limits.NAME_BYTES);
         String detail = in.text("", Limits.VALUE_BYTES);
-        String service = in.hasRemaining() ? in.text("", Limits.VALUE_BYTES) : "";
-        String instance = in.hasRemaining() ? in.text("", Limits.VALUE_BYTES) : "";
+        boolean hasFields = name.equals(ProblemKind.INSTANCE_UNREACHABLE.name()) && in.hasRemaining();
+String service = hasFields ? in.text("", Limits.VALUE_BYTES) : "";
+String instance = hasFields ? in.text("", Limits.VALUE_BYTES) : "";
         return Arrays.stream(ProblemKind.values())
                 .filter(kind -> kind.name().equals(name))
                 .findFirst()
