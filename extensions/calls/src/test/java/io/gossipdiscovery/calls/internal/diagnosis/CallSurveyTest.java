@@ -98,7 +98,7 @@ class CallSurveyTest {
         call("shop", callee("STOCK", 10, 0, 20, 1));
         call("shop", callee("stock", 5, 0, 0, 9));
 
-        var figures = new CallGraph.Metrics(45, 10, 30, 0, 0, 0, 79, 119, 124);
+        var figures = new CallGraph.Metrics(45, 6, 30, 0, 0, 0, 79, 119, 124);
         assertThat(graph().edges())
                 .containsExactly(new Edge("shop", "stock", 3, true, figures, NOW.minusSeconds(1), List.of()));
         assertThat(graph().services()).map(CallGraph.ServiceMetrics::lastMinute).containsExactly(figures);
