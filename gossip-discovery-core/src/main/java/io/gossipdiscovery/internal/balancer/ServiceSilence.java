@@ -24,7 +24,7 @@ final class ServiceSilence {
     /** How long the duration of the longest answered call is remembered. */
     private static final long LONGEST_NANOS = HOURS.toNanos(1);
 
-    /** Whether the catalog has ever listed an instance. A gateway may take any other name from a request. */
+    /** Whether an instance has ever been listed, or has answered. A gateway may take any other name from a request. */
     private boolean wasListed;
 
     private boolean isHealthy;
@@ -86,7 +86,7 @@ final class ServiceSilence {
     Optional<DownService> of(String service, List<CatalogEntry> listed, long nowNanos) {
         boolean wasHealthy = isHealthy;
         isHealthy = listed.stream().anyMatch(CatalogEntry::isUp);
-        wasListed |= !listed.isEmpty();
+        wasListed |= !listed.isEmpty() || servedNanos != null;
         if (isHealthy && cause == DownService.Cause.NO_INSTANCE) {
             // The service has come back, or else the application's own filters and checks reject all its instances.
             sinceNanos = wasHealthy ? sinceNanos : null;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.demo;
 
-import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.processes.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,7 +30,7 @@ final class SampleProcess {
     static final Path LOGS = JAR.resolveSibling("logs");
 
     /** The jar of the module for calls. */
-    static final Path CALLS = locationOf(Outcome.class);
+    static final Path CALLS = locationOf(PriorityBalancer.class);
 
     private static final Pattern STARTED = Pattern.compile("Tomcat started on port (\\d+) ");
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

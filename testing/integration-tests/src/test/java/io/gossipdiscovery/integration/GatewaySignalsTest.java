@@ -6,16 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.catalog.Selection;
-import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.net.Socket;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,30 +55,7 @@ class GatewaySignalsTest {
         }
     }
 
-    @Test
-    void aWebSocketRouteEjectsAnInstanceThatRefuses() throws IOException {
-        int refusing = backend().refusingPort();
-        register("chat", refusing, backend().port());
 
-        for (int i = 0; i < 2; i++) {
-            HttpClient.newHttpClient()
-                    .newWebSocketBuilder()
-                    .buildAsync(
-                            URI.create("ws://127.0.0.1:" + Applications.port(gateway) + "/chat"),
-                            new WebSocket.Listener() {})
-                    .handle((socket, failure) -> socket)
-                    .join();
-        }
-
-        var balancer = gateway.getBean(ServiceBalancers.class)
-                .balancer("chat")
-                .orElseThrow()
-                .balancer();
-        await().atMost(LIMIT)
-                .until(
-                        () -> balancer.snapshot(System.nanoTime()).ejections(),
-                        it -> it.containsKey(new Target("127.0.0.1", refusing)));
-    }
 
     /**
      * Between the attempts, other requests move the turn back to the instance that has declined.

@@ -99,10 +99,15 @@ public final class LeftoverProperties {
         it.value(nacos + "weight", "metadata.weight");
         it.metadata(nacos + "metadata");
 
-        it.partition(nacos + "namespace", "public");
+        String zookeeper = "spring.cloud.zookeeper.discovery.";
+it.value(zookeeper + "instance-host", "registration.host");
+it.value(zookeeper + (it.isSet(zookeeper + "instance-ssl-port") ? "instance-ssl-port" : "instance-port"), "registration.port");
+it.metadata(zookeeper + "metadata");
+
+it.partition(nacos + "namespace", "public");
         it.partition(nacos + "group", "DEFAULT_GROUP");
         it.partition(consul + "default-query-tag", "");
-        it.partition("spring.cloud.zookeeper.discovery.root", "/services");
+        it.partition(zookeeper + "root", "/services");
         return it.found;
     }
 

@@ -31,6 +31,9 @@ class LeftoverPropertiesTest {
             spring.cloud.consul.discovery.hostname, registration.host, registration.host
             spring.cloud.consul.discovery.instance-zone, zone, zone
             spring.cloud.consul.discovery.metadata.gRPC_port, metadata.* (with the same keys), metadata.gRPC_port
+            spring.cloud.zookeeper.discovery.instanceHost, registration.host, registration.host
+            spring.cloud.zookeeper.discovery.instance-port, registration.port, registration.port
+            spring.cloud.zookeeper.discovery.metadata.team, metadata.* (with the same keys), metadata.team
             spring.cloud.nacos.discovery.ip, registration.host, registration.host
             spring.cloud.nacos.discovery.secure, registration.scheme, registration.scheme
             """)

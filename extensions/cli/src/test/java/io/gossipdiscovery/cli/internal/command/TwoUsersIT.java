@@ -51,13 +51,14 @@ class TwoUsersIT {
     }
 
     @Test
-    void withoutAHomeANodeRunsUnencryptedAndSaysSo() {
+    void withoutAHomeANodeAdmitsNobodyAndSaysSo() {
         ChildProcess homeless = agent(folder.resolve("absent"), "orders", "127.0.0.1:1");
         String seed = address(homeless);
 
-        assertThat(homeless.output()).contains("gossip is not encrypted");
-        assertThat(services(folder, seed)).contains("add --no-encryption");
-        assertThat(services(folder, seed + " --no-encryption")).contains("orders");
+        assertThat(homeless.output()).contains("uses a key of its own", "GOSSIP_DISCOVERY_SECURITY_KEY", "--no-encryption");
+        assertThat(services(folder, seed)).doesNotContain("orders");
+assertThat(services(folder.resolve("absent"), seed)).doesNotContain("orders");
+        assertThat(services(folder, seed + " --no-encryption")).doesNotContain("orders");
     }
 
     private ChildProcess agent(Path home, String service, String seeds) {
