@@ -19,7 +19,7 @@ const MAX_DELAY_AFTER_FAILURE = 2 * SECOND;
 /** @type {(cluster: Cluster, query: string) => Pick<View, 'instances' | 'former' | 'events'>} */
 const find = memoize((cluster, query) => {
     const names = query ? [...cluster.services, ...[...cluster.instances, ...cluster.former].map(it => it.name)] : [];
-    const former = search(cluster.former, query, names);
+    const former = query.includes('state:') ? [] : search(cluster.former, query, names); // they have no state any more
     const gone = new Set(former.map(it => it.name));
     const matching = new Set(searchEvents(cluster.events, query, names));
     const events = cluster.events.filter(it => matching.has(it) || gone.has(it.member ?? ''));

@@ -67,7 +67,9 @@ class ActuatorTest {
                         "problems",
                         "members",
                         "services",
-                        "absent", "ended", "events",
+                        "absent",
+                        "ended",
+                        "events",
                         "calls",
                         "counters");
         assertThat(JsonPath.<Map<String, Object>>read(json, "$.self"))

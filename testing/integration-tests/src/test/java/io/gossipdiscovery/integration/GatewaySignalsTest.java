@@ -55,8 +55,6 @@ class GatewaySignalsTest {
         }
     }
 
-
-
     /**
      * Between the attempts, other requests move the turn back to the instance that has declined.
      */

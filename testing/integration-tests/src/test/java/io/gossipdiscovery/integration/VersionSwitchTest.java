@@ -25,21 +25,27 @@ class VersionSwitchTest {
 
     @Test
     void aSharedFileTakesOneVersionOutOfServiceAlsoAfterARestart(@TempDir Path folder) throws IOException {
-        String setting = new GuideBlocks(getClass()).block("status-file").text().strip().replace(": /switch", "=" + folder);
+        String setting =
+                new GuideBlocks(getClass()).block("status-file").text().strip().replace(": /switch", "=" + folder);
         Files.writeString(folder.resolve("orders-1.4"), "UP");
         Path file = Files.writeString(folder.resolve("orders-1.5"), "UP");
         try (Applications applications = new Applications()) {
             var good = applications.start("orders", ShopApplication.class, setting, "spring.application.version=1.4");
             var bad = applications.start("orders", ShopApplication.class, setting, "spring.application.version=1.5");
-            Callable<List<String>> listed = () -> good.getBean(DiscoveryClient.class).getInstances("orders").stream().map(it -> String.valueOf(it.getPort())).toList();
+            Callable<List<String>> listed = () -> good.getBean(DiscoveryClient.class).getInstances("orders").stream()
+                    .map(it -> String.valueOf(it.getPort()))
+                    .toList();
             await().atMost(LIMIT).until(listed, it -> it.size() == 2);
 
             Files.writeString(file, "OUT_OF_SERVICE");
 
             await().atMost(LIMIT).until(listed, List.of(Applications.port(good))::equals);
             bad.close();
-            var restarted = applications.start("orders", ShopApplication.class, setting, "spring.application.version=1.5");
-            assertThat(restarted.getBean(GossipNode.class).discovery().registered()).map(Instance::status).containsOnly(InstanceStatus.OUT_OF_SERVICE);
+            var restarted =
+                    applications.start("orders", ShopApplication.class, setting, "spring.application.version=1.5");
+            assertThat(restarted.getBean(GossipNode.class).discovery().registered())
+                    .map(Instance::status)
+                    .containsOnly(InstanceStatus.OUT_OF_SERVICE);
         }
     }
 }

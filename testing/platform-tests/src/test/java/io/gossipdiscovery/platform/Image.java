@@ -1,6 +1,6 @@
 package io.gossipdiscovery.platform;
 
-import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.network.GuideBlocks;
 import java.net.URI;
 import java.net.URL;
@@ -23,7 +23,7 @@ final class Image {
 
     private static String build() {
         Path target = Path.of("target").toAbsolutePath();
-        URL calls = Outcome.class.getProtectionDomain().getCodeSource().getLocation();
+        URL calls = PriorityBalancer.class.getProtectionDomain().getCodeSource().getLocation();
         Lab.script("build-image")
                 .run(
                         System.getProperty("java.home"),

@@ -119,8 +119,9 @@ class MetricsDocsTest {
                     && (name.equals("address")
                             || Stream.of(Failure.values())
                                     .anyMatch(it -> it.name().equalsIgnoreCase(value)));
-            String expected =
-                    OWN_LABELS.contains(name) || name.equals("caller") || isEntry || isUnresponsive ? name + "=" : name + "=\"" + value + "\"";
+            String expected = OWN_LABELS.contains(name) || name.equals("caller") || isEntry || isUnresponsive
+                    ? name + "="
+                    : name + "=\"" + value + "\"";
             assertThat(scraped).anyMatch(line -> line.startsWith(metric + "{") && line.contains(expected));
         }
     }

@@ -123,8 +123,8 @@ public final class RecordCodec implements RecordHints {
         String name = in.text("", Limits.NAME_BYTES);
         String detail = in.text("", Limits.VALUE_BYTES);
         boolean hasFields = name.equals(ProblemKind.INSTANCE_UNREACHABLE.name()) && in.hasRemaining();
-String service = hasFields ? in.text("", Limits.VALUE_BYTES) : "";
-String instance = hasFields ? in.text("", Limits.VALUE_BYTES) : "";
+        String service = hasFields ? in.text("", Limits.VALUE_BYTES) : "";
+        String instance = hasFields ? in.text("", Limits.VALUE_BYTES) : "";
         return Arrays.stream(ProblemKind.values())
                 .filter(kind -> kind.name().equals(name))
                 .findFirst()

@@ -100,11 +100,13 @@ public final class LeftoverProperties {
         it.metadata(nacos + "metadata");
 
         String zookeeper = "spring.cloud.zookeeper.discovery.";
-it.value(zookeeper + "instance-host", "registration.host");
-it.value(zookeeper + (it.isSet(zookeeper + "instance-ssl-port") ? "instance-ssl-port" : "instance-port"), "registration.port");
-it.metadata(zookeeper + "metadata");
+        it.value(zookeeper + "instance-host", "registration.host");
+        it.value(
+                zookeeper + (it.isSet(zookeeper + "instance-ssl-port") ? "instance-ssl-port" : "instance-port"),
+                "registration.port");
+        it.metadata(zookeeper + "metadata");
 
-it.partition(nacos + "namespace", "public");
+        it.partition(nacos + "namespace", "public");
         it.partition(nacos + "group", "DEFAULT_GROUP");
         it.partition(consul + "default-query-tag", "");
         it.partition(zookeeper + "root", "/services");

@@ -55,9 +55,10 @@ class TwoUsersIT {
         ChildProcess homeless = agent(folder.resolve("absent"), "orders", "127.0.0.1:1");
         String seed = address(homeless);
 
-        assertThat(homeless.output()).contains("uses a key of its own", "GOSSIP_DISCOVERY_SECURITY_KEY", "--no-encryption");
+        assertThat(homeless.output())
+                .contains("uses a key of its own", "GOSSIP_DISCOVERY_SECURITY_KEY", "--no-encryption");
         assertThat(services(folder, seed)).doesNotContain("orders");
-assertThat(services(folder.resolve("absent"), seed)).doesNotContain("orders");
+        assertThat(services(folder.resolve("absent"), seed)).doesNotContain("orders");
         assertThat(services(folder, seed + " --no-encryption")).doesNotContain("orders");
     }
 
