@@ -70,13 +70,13 @@ public record CallSeries(List<Bucket> buckets, long consecutiveErrors) {
         }
         buckets.sort(Comparator.comparingInt(Bucket::fromAge));
         // Add up the consecutive errors only of those series that contribute to the newest bucket. The errors of the
-        // other series are older.
-        long consecutiveErrors = all.stream()
+        // other series are older. A success of one of them may have come later than all those errors.
+        var runs = all.stream()
                 .map(seriesOf)
                 .filter(it -> !it.buckets.isEmpty() && it.idleSeconds() == buckets.get(0).fromAge)
                 .mapToLong(CallSeries::consecutiveErrors)
-                .sum();
-        return new CallSeries(buckets, consecutiveErrors);
+                .summaryStatistics();
+        return new CallSeries(buckets, runs.getMin() == 0 ? 0 : runs.getSum());
     }
 
     /** Adds up the buckets that begin at {@code fromAge} or later, and before {@code toAge}. */
