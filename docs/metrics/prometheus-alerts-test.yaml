@@ -635,7 +635,7 @@ tests:
           - exp_labels: { severity: critical, gossip_cluster: shop, gossip_service: stock, caller: cart }
             exp_annotations:
               summary: Calls from cart to stock keep finding no instance that answers
-              description: The page of any member of the cluster shop says what has happened to its instances. If it was stopped, look at the log of its successor.
+              description: The log and the health details of cart say how the calls fail. Unless it is a client, so does the page of any member.
       - eval_time: 10m
         alertname: GossipApplicationSilent
         exp_alerts:

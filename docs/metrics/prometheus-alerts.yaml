@@ -28,7 +28,7 @@ groups:
           severity: critical
         annotations:
           summary: "Calls {{ with $labels.caller }}from {{ . }} {{ end }}to {{ $labels.gossip_service }} keep finding no instance that answers"
-          description: "The page of any member of the cluster {{ $labels.gossip_cluster }} says what has happened to its instances. If it was stopped, look at the log of its successor."
+          description: "{{ if $labels.caller }}The log and the health details of {{ $labels.caller }} say how the calls fail. Unless it is a client, so does the page of any member.{{ else }}The page of any member of the cluster {{ $labels.gossip_cluster }} says what has happened to its instances. If it was stopped, look at the log of its successor.{{ end }}"
 
       # A deliberate stop removes a discovered target. With static targets, this fires after a stop too, so silence it then.
       - alert: GossipApplicationSilent

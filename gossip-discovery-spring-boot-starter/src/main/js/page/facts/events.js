@@ -6,7 +6,7 @@ import { clockWithSeconds, duration, exactDuration, form, SECOND } from './text.
 /** @import { Cluster, ClusterEvent } from '../types.js' */
 
 /**
- * Returns what happened, without the subject: "died. Its machine stopped replying".
+ * Returns what happened, without the subject: "died. It stopped replying".
  *
  * @param {ClusterEvent[]} events at least one. They differ only in their members, times and durations
  * @param {Cluster} cluster
@@ -106,6 +106,6 @@ export function causeOfDeath(count, evidence = 'NO_REPLY') {
     return {
         CONNECTION_REFUSED: form(count, 'Its process ended, its machine still responds', 'Their processes ended, their machines still respond'),
         FROZEN: `${form(count, 'It', 'They')} accepted connections but did not reply`,
-        NO_REPLY: `${form(count, 'Its machine', 'Their machines')} stopped replying`,
+        NO_REPLY: `${form(count, 'It', 'They')} stopped replying`,
     }[evidence];
 }

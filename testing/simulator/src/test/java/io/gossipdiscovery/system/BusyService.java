@@ -100,11 +100,11 @@ record BusyService(
     }
 
     /** Returns whether every instance keeps pausing, and each pause leaves less capacity than the calls need. */
-boolean hasNoCapacityLeft() {
-return fault == Fault.RECURRING_PAUSES && affected == instances && utilization * instances > instances - 1;
-}
+    boolean hasNoCapacityLeft() {
+        return fault == Fault.RECURRING_PAUSES && affected == instances && utilization * instances > instances - 1;
+    }
 
-/** Returns the calls per second of all callers together. */
+    /** Returns the calls per second of all callers together. */
     double rate() {
         return utilization * instances * workers / work;
     }

@@ -135,7 +135,8 @@ class BusyServiceTest {
         exceptions.forEach(System.out::println);
 
         assertThat(exceptions)
-                .hasSizeLessThanOrEqualTo(lossless.size() / 50).allMatch(it -> it.service.hasNoCapacityLeft() || it.starter.failed() <= 0.02 * it.starter.calls());
+                .hasSizeLessThanOrEqualTo(lossless.size() / 50)
+                .allMatch(it -> it.service.hasNoCapacityLeft() || it.starter.failed() <= 0.02 * it.starter.calls());
         assertThat(all.stream().filter(it -> it.starter.recovery() > RECOVERY))
                 .as("listed again too late")
                 .isEmpty();

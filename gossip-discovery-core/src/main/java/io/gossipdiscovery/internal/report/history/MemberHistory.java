@@ -42,8 +42,7 @@ final class MemberHistory {
     Agreement agreement = Agreement.UNKNOWN;
     boolean isReachedIndirectly;
 
-    /** Whether the connection of the latest probe was refused. */
-    boolean refuses;
+    private boolean wasProbeRefused;
 
     @Nullable
     Instant lastReply;
@@ -74,6 +73,7 @@ final class MemberHistory {
         if (same == null || !after.status().isLive()) {
             agreement = Agreement.UNKNOWN;
         }
+        wasProbeRefused &= same != null;
         if (same != null) {
             statusChanged(same, after, last);
             instanceChanged(same, after);
@@ -198,9 +198,15 @@ final class MemberHistory {
         return Map.copyOf(changed);
     }
 
+    boolean refuses() {
+        return latest != null
+                && latest.status() != MemberStatus.LEFT
+                && (wasProbeRefused || status.evidence() == FailureEvidence.CONNECTION_REFUSED);
+    }
+
     void probeEnded(ProbeResult report) {
         Kind last = steps.isEmpty() ? null : steps.get(steps.size() - 1).kind();
-        refuses = !report.isAnswered() && report.tcp() == ProbeResult.TcpAnswer.REFUSED;
+        wasProbeRefused = !report.isAnswered() && report.tcp() == ProbeResult.TcpAnswer.REFUSED;
         if (report.isAnswered()) {
             lastReply = history.now();
             isReachedIndirectly = report.replyPath() == ProbeResult.ReplyPath.HELPER;

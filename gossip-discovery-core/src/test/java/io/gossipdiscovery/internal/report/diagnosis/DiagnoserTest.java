@@ -446,6 +446,29 @@ class DiagnoserTest {
     }
 
     @Test
+    void theLastMemberSaysThatTheOthersRefuseAndDoesNotBlameItself() {
+        Stream.of("orders-1", "cart-1", "billing-1", "tax-1").forEach(it -> {
+            NodeId id = members.get(it).id();
+            history.memberDeclaredDead(
+                    new Rumor.Dead(id, 1, members.get("shop-1").id(), 0, FailureEvidence.CONNECTION_REFUSED, null),
+                    true);
+            set(it, MemberStatus.DEAD, InstanceStatus.UP);
+        });
+        history.generationChanged(
+                members.get("shop-1").id(), members.get("shop-1").id());
+        answering.add("tax");
+        announce("shop-1", List.of(new NodeProblem(ProblemKind.INSTANCE_UNREACHABLE, "No answer.", "tax", "")));
+
+        assertThat(diagnose())
+                .filteredOn(it -> it.kind() == ProblemKind.INSTANCE_UNREACHABLE)
+                .singleElement()
+                .matches(Problem::affectsCalls)
+                .extracting(Problem::detail)
+                .asString()
+                .contains("Their processes have ended, or a firewall");
+    }
+
+    @Test
     void theSentenceOfAnEarlierReleaseIsAWarning() {
         announce("cart-1", ProblemKind.INSTANCE_UNREACHABLE, "cart gets no answer from tax.");
 
