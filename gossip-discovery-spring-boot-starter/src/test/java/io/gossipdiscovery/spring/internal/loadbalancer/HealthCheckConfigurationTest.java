@@ -10,6 +10,7 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +49,7 @@ class HealthCheckConfigurationTest {
 
     @Test
     void aSlowCheckIsNotCancelled() throws IOException {
-        HttpServer slow = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer slow = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         slow.createContext(
                 "/",
                 exchange -> CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS)
