@@ -68,6 +68,23 @@ class CallsOnThePageIT {
     }
 
     @Test
+    void instancesThatDoNotAnswerAreNotShownAsUp() {
+        List.of("cart", "shop", "stock").forEach(it -> cluster.start(it, "1.0.0", 1, 2));
+        cluster.awaitCallable(7);
+        cluster.keepCallingFrom("shop-1", "cart", "cart-2", Duration.ofMillis(200), Outcome.TIMEOUT);
+        cluster.keepCallingFrom("shop-1", "stock", ".*", Duration.ofMillis(200), Outcome.TIMEOUT);
+        browser.open(cluster.url("/actuator/gossip"));
+
+        browser.await("main:has(h1.alarm)", "gets no answer from any instance of stock");
+        for (String silent : List.of("cart-2", "stock-1", "stock-2")) {
+            browser.await(".large-tiles [data-show='" + silent + "']:has([href='#failing'])", "not answering");
+        }
+        browser.click(".large-tiles [data-show='cart-2']");
+        browser.await("aside", "The calls from shop.");
+        assertThat(browser.consoleMessages()).isEmpty();
+    }
+
+    @Test
     void aPartialOutageIsAmberAndTheChartsShowIt() throws IOException {
         List.of("cart", "stock").forEach(it -> cluster.start(it, "1.0.0", 1, 3));
         cluster.awaitCallable(7);

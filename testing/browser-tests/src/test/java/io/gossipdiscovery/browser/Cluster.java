@@ -251,7 +251,7 @@ final class Cluster implements AutoCloseable {
     /**
      * Lets the member of an instance call a service five times a second, until the cluster is
      * closed. It has already done so for 30 seconds. The instances whose ids match {@code failing}
-     * time out.
+     * answer with an error after two seconds.
      */
     void keepCallingFrom(String id, String service, String failing) {
         keepCallingFrom(id, service, failing, Duration.ofMillis(200));
@@ -259,12 +259,17 @@ final class Cluster implements AutoCloseable {
 
     /** Does the same with another pause between the calls. */
     void keepCallingFrom(String id, String service, String failing, Duration pause) {
+        keepCallingFrom(id, service, failing, pause, Outcome.ERROR);
+    }
+
+    /** Does the same with another outcome of the failing calls. */
+    void keepCallingFrom(String id, String service, String failing, Duration pause, Outcome failure) {
         PriorityBalancer<CatalogEntry> balancer = newBalancer(id, service);
         LongConsumer call = now -> {
             CatalogEntry chosen = balancer.pick(List.of(), now).orElseThrow();
             boolean fails = chosen.instance().id().matches(failing);
             long millis = fails ? 2000 : 10 + 3 * service.length();
-            balancer.start(chosen, now - millis * 1_000_000).end(fails ? Outcome.TIMEOUT : Outcome.SUCCESS, now);
+            balancer.start(chosen, now - millis * 1_000_000).end(fails ? failure : Outcome.SUCCESS, now);
         };
         for (long age = Duration.ofSeconds(30).dividedBy(pause); age > 0; age--) {
             call.accept(System.nanoTime() - age * pause.toNanos());
