@@ -53,7 +53,7 @@ final class SilentServices {
                 ? "This node gets answers from %s, so look at the caller's network, trust store and requests."
                         .formatted(first.service())
                 : doAllPeersRefuse
-                        ? "All other members refuse connections too. " + CatalogWording.WHY_REFUSED
+                        ? "All other members refuse connections. " + CatalogWording.WHY_REFUSED
                         : CatalogProblems.UNRESPONSIVE_ADVICE;
         String subject = isOfCaller ? callers.get(0) : isDown ? first.service() : first.instance();
         return new Problem(INSTANCE_UNREACHABLE, subject, isDown, first.detail(), others + advice)
