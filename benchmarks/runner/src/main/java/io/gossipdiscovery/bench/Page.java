@@ -34,9 +34,6 @@ record Page(Path repository) {
         Path libraries = repository.resolve("benchmarks/libraries/target");
         Map<String, String> blocks = new LinkedHashMap<>();
         blocks.put("libraries", Files.readString(libraries.resolve("tables.md")));
-        blocks.put("cluster", table("kill", "silent-host", "freeze", "leave", "metadata", "loss", "partition"));
-
-        blocks.put("large-cluster", table("1000-nodes"));
         measure("outlier");
         blocks.put(
                 "outlier",
