@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Runs the first release beside today's code, in a cluster with a key. {@code .ci/run upgrade} builds that release. Today's
+ * Runs the last release beside today's code, in a cluster with a key. {@code .ci/run upgrade} builds that release. Today's
  * applications are the released classes of the sample on today's libraries.
  */
 @Tag("upgrade")
@@ -51,7 +51,7 @@ class UpgradeIT {
         key = Files.writeString(
                 folder.resolve("cluster.key"), Base64.getEncoder().encodeToString(new SecureRandom().generateSeed(32)));
         Path sample = RELEASED.resolve("sample-app/target/sample-app.jar");
-        released = new Release("0.1.0", sample, RELEASED.resolve(COMMAND_LINE));
+        released = new Release("0.2.0", sample, RELEASED.resolve(COMMAND_LINE));
         today = new Release(
                 Build.property("project.version"), withClassesOf(sample, folder), ROOT.resolve(COMMAND_LINE));
     }
