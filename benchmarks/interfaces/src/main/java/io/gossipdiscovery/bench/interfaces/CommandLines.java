@@ -26,10 +26,17 @@ final class CommandLines {
     static void gossip(Deployment deployment, Results results) throws IOException, InterruptedException {
         String jar = System.getProperty("bench.cli");
         Path archive = Files.createTempFile("gossip", ".jsa");
+        Path report = Files.createTempFile("gossip", ".txt");
         ChildProcess.runOrFail(
                 "", List.of(ChildProcess.java(), "-XX:ArchiveClassesAtExit=" + archive, "-jar", jar, "--help"));
         for (String arguments : List.of(
-                "members", "services", "wait " + Shape.CALLED, "explain " + Shape.CALLED, "reach", "settings")) {
+                "members",
+                "services",
+                "wait " + Shape.CALLED,
+                "explain " + Shape.CALLED,
+                "reach",
+                "settings",
+                "debug --file " + report)) {
             ProcessBuilder command = new ProcessBuilder(
                     ChildProcess.java(),
                     "-Xmx192m",
@@ -43,9 +50,15 @@ final class CommandLines {
             command.command().addAll(List.of(arguments.split(" ")));
             command.environment().put("GOSSIP_DISCOVERY_SECURITY_KEY", StandIns.KEY);
             deployment.standIns.forgetAnswers();
-            run("gossip " + arguments, command, Setup.STARTER, deployment.shape, results);
+            run(
+                    "gossip " + arguments.replace(" --file " + report, ""),
+                    command,
+                    Setup.STARTER,
+                    deployment.shape,
+                    results);
         }
         Files.delete(archive);
+        Files.delete(report);
     }
 
     /** Consul's server has the members as nodes of its catalog, because they do not speak its gossip. */

@@ -38,9 +38,6 @@ public final class ClusterClient {
     /** Maximum number of nodes that are asked at the same time. */
     private static final int THREADS = 32;
 
-    /** The number of nodes that {@link #askSelections} asks for their members. All lists together would be quadratic. */
-    private static final int MEMBER_LISTS = 16;
-
     /** The pause before a node is asked again whether the members have answered it. */
     private static final long POLL_MILLIS = 100;
 
@@ -204,7 +201,7 @@ public final class ClusterClient {
         NodeSelections own = NodeSelections.of(List.of(), view.catalog(), Optional.of(service));
         T ofView = summary.apply(own);
         long hash = own.hash();
-        List<Address> listing = view.live().stream().limit(MEMBER_LISTS).toList();
+        List<Address> listing = view.sample();
         return ask(view.live(), (reader, node) -> {
             NodeSelections answer = reader.request(
                     node, new ReadOnlyRequest.Selections(Optional.of(service), listing.contains(node) ? 0 : hash));

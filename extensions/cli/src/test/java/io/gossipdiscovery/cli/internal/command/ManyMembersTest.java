@@ -3,7 +3,9 @@ package io.gossipdiscovery.cli.internal.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,6 +24,30 @@ class ManyMembersTest {
             assertThat(cluster.asked).hasSize(size);
             return cluster.sentBytes.get();
         }
+    }
+
+    @Test
+    void aBugReportIsLinearInTheMembersEvenIfATenthAreSuspect(@TempDir Path folder) throws IOException {
+        try (StandIns small = new StandIns(100);
+                StandIns large = new StandIns(400)) {
+            writeBugReport(small, folder.resolve("small.txt"));
+            writeBugReport(large, folder.resolve("large.txt"));
+
+            assertThat(large.sentBytes.get()).isLessThan(5 * small.sentBytes.get());
+            assertThat(large.requests.get()).isLessThan(5 * small.requests.get());
+        }
+    }
+
+    private static void writeBugReport(StandIns cluster, Path file) {
+        int last = cluster.members.size() - 1;
+        for (int i = last; i > 0; i -= 10) {
+            cluster.suspect(i);
+        }
+        assertThat(cluster.run("debug", "--file", file.toString()).code()).isZero();
+        assertThat(file)
+                .content()
+                .contains("== diff " + cluster.address(1))
+                .contains("== explain " + cluster.address(last), "== node " + cluster.address(last));
     }
 
     @Test

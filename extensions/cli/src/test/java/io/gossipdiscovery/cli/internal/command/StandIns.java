@@ -6,6 +6,7 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.report.answers.NodeReport;
 import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
 import io.gossipdiscovery.internal.report.diagnosis.Diagnosis;
+import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.MemberMetadata;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
@@ -59,6 +60,7 @@ final class StandIns implements AutoCloseable {
 
     final List<Member> members = new ArrayList<>();
     final AtomicLong sentBytes = new AtomicLong();
+    final AtomicLong requests = new AtomicLong();
     final Set<Address> asked = ConcurrentHashMap.newKeySet();
 
     /** The members that each stand-in knows, if it does not know all. */
@@ -103,11 +105,18 @@ final class StandIns implements AutoCloseable {
         return members.get(member).id().address();
     }
 
-    TestCluster.Result run(String command) {
+    void suspect(int member) {
+        Member it = members.get(member);
+        members.set(member, new Member(it.id(), MemberStatus.SUSPECT, it.incarnation(), it.metadata()));
+    }
+
+    TestCluster.Result run(String command, String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         String line = command + " --no-encryption --cluster test --seed " + address(0);
-        int code = TestCluster.commandLine("", out, err).execute(line.split(" ", -1));
+        String[] words = Stream.concat(Stream.of(line.split(" ", -1)), Stream.of(arguments))
+                .toArray(String[]::new);
+        int code = TestCluster.commandLine("", out, err).execute(words);
         return new TestCluster.Result(code, out.toString(), err.toString());
     }
 
@@ -169,10 +178,14 @@ final class StandIns implements AutoCloseable {
         var records = new RecordEncoder(new TreeMap<>()).encode(member.instances(), List.of());
         packet.add(RumorCodec.encode(new Rumor.Alive(member.id(), 1)));
         packet.add(RumorCodec.encode(new MemberMetadata(1, WireVersions.CURRENT, records).toRumor(member.id())));
+        if (member.status() == MemberStatus.SUSPECT) {
+            packet.add(RumorCodec.encode(new Rumor.Suspect(member.id(), 1, member.id(), FailureEvidence.NO_REPLY)));
+        }
     }
 
     private byte[] answer(Address self, ReadOnlyRequest<?> request) {
         asked.add(self);
+        requests.incrementAndGet();
         List<Member> known = views.getOrDefault(self, members);
         if (request instanceof ReadOnlyRequest.Selections it) {
             return selections
