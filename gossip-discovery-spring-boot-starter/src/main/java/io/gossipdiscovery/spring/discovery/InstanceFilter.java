@@ -8,8 +8,8 @@ import org.springframework.cloud.client.ServiceInstance;
  * rejected instances as filtered.
  *
  * <p>A filter's result must depend only on the instance, because the result is cached until an
- * instance of the service changes. Filters run on the threads that look up instances, and must not
- * block.
+ * instance of the service changes. Filters run on the threads that look up instances or publish
+ * change events, and must not block.
  *
  * @since 0.1.0
  */

@@ -28,11 +28,9 @@ class ChangePublisherTest {
     private final SingleNode single = new SingleNode();
     private final List<Object> events = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> testEnded = new CompletableFuture<>();
-    private final ChangePublisher publisher = new ChangePublisher(
-            single.node,
-            this::receive,
-            ApplicationRouting.of(new GossipDiscoveryClient(single.node, 0, List.of())),
-            Duration.ofDays(1));
+    private final GossipDiscoveryClient client = new GossipDiscoveryClient(single.node, 0, List.of());
+    private final ChangePublisher publisher =
+            new ChangePublisher(single.node, this::receive, ApplicationRouting.of(client), Duration.ofDays(1));
 
     @BeforeEach
     void start() {
@@ -82,6 +80,16 @@ class ChangePublisherTest {
                         new ServiceInstancesChangedEvent("cart", List.of(), first),
                         new ServiceInstancesChangedEvent("cart", first, second),
                         new ServiceInstancesChangedEvent("cart", second, List.of()));
+    }
+
+    @Test
+    void aLookupReusesWhatAnEventHasConverted() {
+        register(CART);
+        await().atMost(LIMIT).until(() -> services().size() == 1);
+
+        assertThat(client.getInstances("cart"))
+                .singleElement()
+                .isSameAs(services().get(0).after().get(0));
     }
 
     @Test

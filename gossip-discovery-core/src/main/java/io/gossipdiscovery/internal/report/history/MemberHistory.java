@@ -37,7 +37,7 @@ final class MemberHistory {
     private static final long MAX_AGE_SECONDS = Duration.ofDays(7).toSeconds();
 
     private final History history;
-    final List<Step> steps = new ArrayList<>();
+    final List<Step> steps = new ArrayList<>(0); // grows by single steps, of which most members have few
     Status status = Status.NONE;
     Agreement agreement = Agreement.UNKNOWN;
     boolean isReachedIndirectly;

@@ -17,7 +17,7 @@ public final class OutageTracker {
     /** The number of services. At the limit, the one whose outage has not changed for the longest time is dropped. */
     private static final int MAX_SERVICES = 400;
 
-    private static final Router ROUTER = Router.create().withoutRecordingLookups();
+    private static final Router ROUTER = Router.create();
 
     private final Map<String, Outage> outages = new LruMap<>(MAX_SERVICES);
 
@@ -26,7 +26,7 @@ public final class OutageTracker {
     /** Returns whether a service has an instance that may answer a call, such as one that drains or is only suspect. */
     public static boolean isAvailable(Catalog catalog, String service) {
         return Router.isHealthy(catalog.all(service))
-                || ROUTER.select(catalog, service).entries().stream()
+                || ROUTER.select(catalog.all(service)).entries().stream()
                         .anyMatch(it -> it.state() != InstanceState.UNREACHABLE);
     }
 

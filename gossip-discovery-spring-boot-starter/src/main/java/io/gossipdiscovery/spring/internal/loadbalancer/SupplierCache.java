@@ -14,6 +14,7 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.cache.Cache;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The cache behind {@code withCaching()} in the supplier chain of one service. Unlike Spring's own, it follows the catalog.
@@ -41,7 +42,9 @@ public final class SupplierCache implements LoadBalancerCacheManager, AopInfrast
         final Catalog basis;
         final long changedNanos;
         final long createdNanos;
-        volatile boolean hasOnlyOwnInstances;
+
+        /** Evaluated only if another service changes, because it reads the whole result. */
+        volatile Supplier<Boolean> hasOnlyOwnInstances = () -> false;
 
         Contents(Catalog basis, long changedNanos, long createdNanos) {
             super(NAME);
@@ -61,10 +64,10 @@ public final class SupplierCache implements LoadBalancerCacheManager, AopInfrast
 
         @Override
         public void put(Object key, @Nullable Object value) {
-            hasOnlyOwnInstances = value instanceof List<?> all
+            hasOnlyOwnInstances = SingletonSupplier.of(() -> value instanceof List<?> all
                     && all.stream()
                             .allMatch(it -> it instanceof GossipServiceInstance ours
-                                    && ours.getServiceId().equalsIgnoreCase(service));
+                                    && ours.getServiceId().equalsIgnoreCase(service)));
             super.put(key, value);
             lookups.updateAndGet(it -> Math.max(0, it - 1));
         }
@@ -96,7 +99,7 @@ public final class SupplierCache implements LoadBalancerCacheManager, AopInfrast
         long lifeNanos = Math.min(maxAgeNanos, last.createdNanos - last.changedNanos);
         if (latest != last.basis) {
             boolean isUnaffected =
-                    last.hasOnlyOwnInstances && latest.all(service).equals(last.basis.all(service));
+                    latest.all(service).equals(last.basis.all(service)) && last.hasOnlyOwnInstances.get();
             lifeNanos = isUnaffected ? Math.min(lifeNanos, OTHER_CHANGES_NANOS) : Long.MIN_VALUE;
         }
         return now - last.createdNanos < lifeNanos
