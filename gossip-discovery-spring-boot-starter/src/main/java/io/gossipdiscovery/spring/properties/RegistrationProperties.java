@@ -22,7 +22,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     that fails is repeated after one second.
  * @param initialStatus Status with which this application starts. With 'out-of-service', it gets no
  *     calls until an operator sets its status to UP. Default is 'up', unless
- *     eureka.instance.initial-status is OUT_OF_SERVICE.
+ *     the 'initial-status' of Eureka or ZooKeeper is OUT_OF_SERVICE.
  * @param statusFile File that is read every second. This application gets calls only while the file
  *     contains UP. Otherwise, it is out of service.
  * @since 0.1.0
