@@ -28,6 +28,9 @@ import java.util.function.Predicate;
  * <p>Only the credentials decide about TLS. The server's certificate must have the name of the
  * service as a DNS name: {@code ledger} for {@code gossip:///ledger}.
  *
+ * <p>Only a channel from this builder can use {@code gossip:///}, because gRPC has one registry of resolvers, whereas
+ * a JVM can have several nodes.
+ *
  * @since 0.1.0
  */
 @UnstableApi

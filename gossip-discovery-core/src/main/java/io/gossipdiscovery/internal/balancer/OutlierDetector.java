@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
  * <p>The detector keeps two such sums. The <em>suspicion</em> reacts to each call and fades
  * quickly, because its only effect is to move calls to a sibling. The <em>evidence</em> decides
  * whether the instance is reported as an outlier, and has a much higher threshold.
+ *
+ * <p>Each caller judges only by its own calls, so a quiet one needs about a minute to report a faulty instance.
  */
 final class OutlierDetector {
     /**

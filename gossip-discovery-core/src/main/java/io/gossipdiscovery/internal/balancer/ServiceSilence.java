@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The calls to a service since any of its instances last served one. A call counts once it has failed, or has waited
  * longer than the service usually needs. Guarded by the balancer.
+ *
+ * <p>A caller whose threads all wait makes no further calls, so one blocking call can count too. A reactive client
+ * does not report a cancellation, so its waiting call counts only together with further calls.
  */
 final class ServiceSilence {
     /** A silence ends after this time without a call that counts, because the application no longer calls the service. */

@@ -8,6 +8,8 @@ import java.util.concurrent.TimeUnit;
  * <p>A check must not harm the server that it checks. MariaDB, for example, blocks a host after 100 connections
  * without a login. The delay after an accepted connection therefore doubles without a limit. A failed connection costs
  * the server nothing, so failures have a separate, shorter backoff. Not thread-safe.
+ *
+ * <p>The price is that a node which does not call a service notices late that an unconfirmed instance has stopped.
  */
 final class PortCheckBackoff {
     private static final long FIRST_ACCEPTED_DELAY_NANOS = TimeUnit.SECONDS.toNanos(5);

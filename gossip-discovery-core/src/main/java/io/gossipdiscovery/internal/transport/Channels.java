@@ -21,6 +21,8 @@ import jdk.net.ExtendedSocketOptions;
 /**
  * Creates Netty's channels for the sockets of one event loop. Netty's bootstraps are not used,
  * because they start the thread of its global executor, which outlives the node.
+ *
+ * <p>On a machine without a MAC address, Netty logs a warning when it creates the id of the first channel.
  */
 final class Channels {
     /**

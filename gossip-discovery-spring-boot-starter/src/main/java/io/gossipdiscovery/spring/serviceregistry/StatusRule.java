@@ -9,7 +9,12 @@ import io.gossipdiscovery.model.InstanceStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which status callers see for an instance. */
+/**
+ * Decides which status callers see for an instance.
+ *
+ * <p>An application that refuses traffic is DOWN and not OUT_OF_SERVICE, because the platform removes it too, so
+ * callers may still use the fallback. The cluster page therefore shows even a planned refusal as unhealthy.
+ */
 final class StatusRule {
     private StatusRule() {}
 

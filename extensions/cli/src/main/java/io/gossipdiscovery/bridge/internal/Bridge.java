@@ -34,6 +34,9 @@ import org.slf4j.Logger;
 /**
  * Answers the questions of programs without this library: by DNS, through Consul's API, and with
  * targets for Prometheus. Thread-safe. All ports are served by one daemon thread.
+ *
+ * <p>The bridge runs in an agent, so the teams that use it need the cluster's key, and a fix in one of its libraries
+ * needs a release of ours. A caller with a cache learns of a change no sooner than it would with Consul.
  */
 public final class Bridge implements AutoCloseable {
     private static final Logger log = BackgroundLog.getLogger(Bridge.class);

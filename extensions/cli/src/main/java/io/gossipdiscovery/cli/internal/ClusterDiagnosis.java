@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The diagnosis of a node, and the lines that the commands print about it.
  *
+ * <p>The command line polls one node, because that works through a forwarded port, and needs no delayed responses.
+ *
  * @param diagnosis what is wrong
  * @param callGraph null if the node lacks the module for calls, or could not ask the members
  */

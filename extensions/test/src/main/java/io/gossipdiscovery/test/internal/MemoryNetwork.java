@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Networks are separate: the same address can be used in each. Port 0 takes the next free port
  * from {@link #FIRST_PORT}. Thread-safe.
+ *
+ * <p>The nodes run in real time, so a test waits for their timeouts.
  */
 public final class MemoryNetwork {
     /** Port of the first node that binds port 0. */

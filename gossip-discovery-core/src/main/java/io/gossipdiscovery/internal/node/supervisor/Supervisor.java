@@ -16,6 +16,9 @@ import org.slf4j.Logger;
  *
  * <p>The usual fatal error is an {@link OutOfMemoryError} that the application survives. Starting a
  * thread may be impossible at that point, so the supervisor starts its thread in advance.
+ *
+ * <p>The registered instances, the subscribers and the last catalog outlast a replacement, but the events of that
+ * time are reported as lost. An event loop that is only stuck is reported, and not replaced.
  */
 public final class Supervisor {
     /**

@@ -22,6 +22,8 @@ import java.util.Map;
  * kernel closes its connections within milliseconds.
  *
  * <p>A closed connection does not prove a failure, but triggers an immediate probe.
+ *
+ * <p>A proxy that accepts connections for a dead process hides the refusal, and so delays the removal of that member.
  */
 final class Lifelines {
     /**

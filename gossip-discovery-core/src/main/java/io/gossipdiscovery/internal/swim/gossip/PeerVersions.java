@@ -12,6 +12,8 @@ import java.util.Map;
  * Chooses the wire version for each peer: the highest that both nodes speak. The supported versions
  * are stored by node id rather than by address, so they are never out of date after an upgrade or a
  * rollback.
+ *
+ * <p>No setting chooses a version. A node that shares a version with only some members is logged, but not kept out.
  */
 final class PeerVersions {
     /**

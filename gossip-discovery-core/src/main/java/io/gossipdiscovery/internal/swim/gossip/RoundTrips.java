@@ -20,6 +20,9 @@ import java.util.Map;
  * <p>A probe may send several pings with the same sequence number, so a reply does not show which
  * of them it answers. The time is measured from the latest ping. Measuring from the first would
  * make a member look slow whenever a ping is lost.
+ *
+ * <p>A timeout follows only the earlier replies. If all replies suddenly take three timeouts, members are therefore
+ * suspected, and must refute that.
  */
 public final class RoundTrips {
     /** The reply timeout as a multiple of the measured round-trip time. */

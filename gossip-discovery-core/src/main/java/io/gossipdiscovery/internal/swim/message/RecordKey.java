@@ -3,6 +3,9 @@ package io.gossipdiscovery.internal.swim.message;
 /**
  * Identifies one of a member's records. Keys are ordered by kind, and then by number.
  *
+ * <p>A key is a number, because a name would repeat the service and the id of an instance. In return, there are only
+ * 32 kinds, and only the decoder of the records can notice a duplicate instance.
+ *
  * @param kind tells readers how to decode the record, from 0 to 31
  * @param number distinguishes the records of one kind. The member chooses it, and a low number
  *     takes fewer bytes

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The seed is the bottleneck of such a start, so its replies pace the polling: the pause before the next ping
  * begins only when the seed has answered the previous ping or sync.
+ *
+ * <p>The seed refers nobody to other members, because they know less than it does.
  */
 final class MemberListCatchUp {
     /**

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * A 15-minute sliding window of statistics, either for the calls to one service or for the requests that this process
  * serves. Its resolution is one second, so that the windows of different nodes can be aligned to the same buckets and
  * added up exactly. Thread-safe.
+ *
+ * <p>The balancer keeps records of its own, because it must react to single calls.
  */
 public final class CallWindow {
 

@@ -19,6 +19,9 @@ import java.util.Optional;
  * than a moment. It ends when the latest calls are healthy. Recent calls are those of any period up
  * to now that is within the last minute or the last 400 calls. The rule has no state, and its cost
  * is linear in the number of buckets.
+ *
+ * <p>Trying every period dates a fault, and keeps earlier healthy calls from diluting its rate. A single bad moment
+ * is no problem, because each kill of an instance causes one.
  */
 final class AnomalyDetector {
 

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Combines the problems of a {@link CallSurvey} with those that the {@link Diagnoser} has found in the catalog. They
  * share one entry if a service is unavailable. Like the {@code Diagnoser}, it is a pure function.
+ *
+ * <p>It guesses no cause, so one fault can cause several entries, and an unusual batch of requests causes a true
+ * warning.
  */
 public final class CallDiagnoser {
 

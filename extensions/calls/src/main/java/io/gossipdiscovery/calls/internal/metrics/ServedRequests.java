@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 /**
  * Counts the requests that this process serves, and remembers how the latest ones have failed.
  * Thread-safe.
+ *
+ * <p>A request that passes through two services is counted by both, so the total on the cluster page has it twice.
  */
 public final class ServedRequests {
 

@@ -33,7 +33,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The cost of judging busy services with 0.5 % errors, 3 % client errors and 0.5 % slow calls. */
+/**
+ * The cost of judging busy services with 0.5 % errors, 3 % client errors and 0.5 % slow calls.
+ *
+ * <p>Run it with {@code mvn test -Dtest=DiagnosisCostBenchmark -Dtest.jit=
+ * -Dmaven.test.redirectTestOutputToFile=false}.
+ */
 class DiagnosisCostBenchmark {
 
     private static final long SECOND = 1_000_000_000L;

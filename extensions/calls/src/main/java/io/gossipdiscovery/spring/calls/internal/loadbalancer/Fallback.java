@@ -20,6 +20,9 @@ import org.springframework.cloud.client.ServiceInstance;
  *
  * <p>The fallback normally has a lower priority than all discovered instances. If all of those are last resorts, which
  * may stop without notice, the fallback takes precedence as soon as a port check has connected to it.
+ *
+ * <p>That check is needed because the fallback's template may be wrong. Failing calls also move to the fallback,
+ * because the platform may have pods that gossip does not know.
  */
 final class Fallback {
     final ServiceInstance instance;

@@ -22,7 +22,12 @@ import org.springframework.http.server.observation.ServerRequestObservationConte
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 
-/** The cost of counting one served request, beside that of Micrometer's timer for it. */
+/**
+ * The cost of counting one served request, beside that of Micrometer's timer for it.
+ *
+ * <p>Run it with {@code mvn test -Dtest=ServedRequestBenchmark -Dtest.jit=
+ * -Dmaven.test.redirectTestOutputToFile=false}.
+ */
 class ServedRequestBenchmark {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
