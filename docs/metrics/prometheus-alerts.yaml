@@ -11,6 +11,7 @@ groups:
   - name: gossip-discovery
     rules:
       # The threshold lets the only instance of a service be replaced, and still alerts within two minutes.
+      # A "for" clause could not do both, so the nodes export the length of the outage.
       # The second part keeps the alert between calls that are up to ten minutes apart, and the third while its reporter cannot be scraped.
       # The label "caller" is set if the service has instances, so the cause may lie on either side.
       - alert: GossipServiceDown

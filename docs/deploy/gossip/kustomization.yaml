@@ -1,5 +1,6 @@
 # Adds each Deployment of a kustomization to the cluster that ../cluster.yaml defines. The application must be its first container.
 # If a kustomization also has Deployments without the starter, annotate them with gossip: "false".
+# If you have sidecars, or a patch of your own for envFrom, check the output of kubectl kustomize.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 
