@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.bridge.internal.Bridge;
-import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
+import io.gossipdiscovery.cli.internal.node.BridgeConfigs;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.NodeProblem;
@@ -31,11 +31,8 @@ class BridgeProblemsTest {
 
     @Test
     void aPortThatOtherMachinesCanUseWithoutATokenIsAProblem() {
-        BridgeConfig config = BridgeConfig.create()
-                .withPort(Api.PROMETHEUS, "0.0.0.0:0")
-                .withPort(Api.DNS, "0.0.0.0:0")
-                .withPort(Api.CONSUL, "0")
-                .withOpen(List.of(Api.PROMETHEUS, Api.DNS, Api.CONSUL));
+        BridgeConfig config = BridgeConfigs.of(
+                "--prometheus=0.0.0.0:0", "--dns=0.0.0.0:0", "--consul=0", "--open=prometheus,dns,consul");
 
         Bridge bridge = Bridge.start(node, config);
         try (bridge) {

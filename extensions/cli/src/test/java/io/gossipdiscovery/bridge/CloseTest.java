@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.bridge.internal.Bridge;
 import io.gossipdiscovery.bridge.internal.config.Api;
-import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
+import io.gossipdiscovery.cli.internal.node.BridgeConfigs;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Node;
 import java.net.ConnectException;
@@ -20,7 +20,7 @@ class CloseTest {
     void aBusyBridgeClosesItsPort() {
         try (Node node = Node.start(NodeConfig.local())) {
             for (int i = 0; i < 50; i++) {
-                Bridge bridge = Bridge.start(node, BridgeConfig.create().withPort(Api.PROMETHEUS, "0"));
+                Bridge bridge = Bridge.start(node, BridgeConfigs.of("--prometheus=0"));
                 InetSocketAddress address = bridge.addresses().get(Api.PROMETHEUS);
 
                 bridge.close();

@@ -8,6 +8,8 @@ import io.gossipdiscovery.bridge.internal.access.Certificates;
 import io.gossipdiscovery.bridge.internal.access.Tokens;
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
+import io.gossipdiscovery.bridge.internal.config.ListenAddress;
+import io.gossipdiscovery.cli.internal.node.BridgeConfigs;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Node;
 import java.io.IOException;
@@ -19,7 +21,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Tag;
@@ -39,30 +40,26 @@ class BridgeSecurityTest {
     @ParameterizedTest
     @EnumSource
     void aBarePortIsLoopbackAndAnyOtherAddressNeedsProtection(Api api) {
-        assertThat(BridgeConfig.create().ports()).isEmpty();
-        assertThat(BridgeConfig.create()
-                        .withPort(api, "8500")
+        assertThat(BridgeConfigs.of().ports()).isEmpty();
+        assertThat(BridgeConfigs.of("--" + api + "=8500")
                         .ports()
                         .get(api)
                         .getAddress()
                         .isLoopbackAddress())
                 .isTrue();
-        BridgeConfig exposed = BridgeConfig.create().withPort(api, "0.0.0.0:0");
+        BridgeConfig exposed = BridgeConfigs.of("--" + api + "=0.0.0.0:0");
 
         IllegalArgumentException error =
                 catchThrowableOfType(IllegalArgumentException.class, () -> new BridgeSecuritySetup(exposed));
 
         assertThat(error.getMessage()).startsWith("--" + api + " is 0.0.0.0:0").endsWith("add " + api + " to --open.");
-        new BridgeSecuritySetup(exposed.withOpen(List.of(api)));
+        new BridgeSecuritySetup(BridgeConfigs.of("--" + api + "=0.0.0.0:0", "--open=" + api));
     }
 
     @Test
     void neitherTokensNorAnotherOpenPortProtectDns() throws IOException {
-        BridgeConfig config = BridgeConfig.create()
-                .withPort(Api.CONSUL, "0.0.0.0:0")
-                .withPort(Api.DNS, "[::]:0")
-                .withOpen(List.of(Api.CONSUL))
-                .withTokenFile(tokens(TOKEN));
+        BridgeConfig config = BridgeConfigs.of(
+                "--consul=0.0.0.0:0", "--dns=[::]:0", "--open=consul", "--token-file=" + tokens(TOKEN));
 
         assertThatThrownBy(() -> new BridgeSecuritySetup(config)).hasMessageContaining("DNS has no tokens");
     }
@@ -70,7 +67,7 @@ class BridgeSecurityTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "70000", "-1", ":8500", "localhost", "http://localhost:8500", "localhost:1/v1"})
     void aWrongAddressNamesItsSetting(String address) {
-        assertThatThrownBy(() -> BridgeConfig.create().withPort(Api.CONSUL, address))
+        assertThatThrownBy(() -> ListenAddress.parse(Api.CONSUL, address))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("--consul is '" + address + "'");
     }
@@ -123,7 +120,7 @@ class BridgeSecurityTest {
     void aPortThatIsInUseStopsTheStart() throws IOException {
         try (Node node = node();
                 ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            BridgeConfig config = BridgeConfig.create().withPort(Api.CONSUL, "" + other.getLocalPort());
+            BridgeConfig config = BridgeConfigs.of("--consul=" + other.getLocalPort());
 
             assertThatThrownBy(() -> Bridge.start(node, config)).hasMessageContaining("Set --consul to a free port");
         }
@@ -132,10 +129,11 @@ class BridgeSecurityTest {
     @Test
     void withACertificateThePortsSpeakOnlyTls() throws Exception {
         Certificates.Identity own = Certificates.create(folder, "ip:127.0.0.1");
-        BridgeConfig config = BridgeConfig.create()
-                .withPort(Api.PROMETHEUS, "0")
-                .withTokenFile(tokens(TOKEN))
-                .withTls(own.certificate(), own.key());
+        BridgeConfig config = BridgeConfigs.of(
+                "--prometheus=0",
+                "--token-file=" + tokens(TOKEN),
+                "--tls-certificate=" + own.certificate(),
+                "--tls-key=" + own.key());
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
         trust.init(own.store());
         SSLContext tls = SSLContext.getInstance("TLS");

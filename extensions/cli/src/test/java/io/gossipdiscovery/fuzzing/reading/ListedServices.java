@@ -1,8 +1,8 @@
 package io.gossipdiscovery.fuzzing.reading;
 
-import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters;
+import io.gossipdiscovery.cli.internal.node.BridgeConfigs;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
@@ -20,7 +20,7 @@ final class ListedServices implements AutoCloseable {
     private final Node node =
             Node.start(NodeConfig.local().cluster("fuzz-" + UUID.randomUUID()).bind("127.0.0.1", 0));
     final BridgeContext context =
-            new BridgeContext(node, BridgeConfig.create(), channel.eventLoop(), new BridgeCounters());
+            new BridgeContext(node, BridgeConfigs.of(), channel.eventLoop(), new BridgeCounters());
 
     ListedServices() {
         List<Instance> all = new ArrayList<>();

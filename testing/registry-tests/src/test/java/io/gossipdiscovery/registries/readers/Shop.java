@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -43,15 +44,21 @@ final class Shop implements AutoCloseable {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
+    private static final InetSocketAddress ANY_PORT = new InetSocketAddress("127.0.0.1", 0);
+
     private final NodeConfig config =
             NodeConfig.local().cluster("test-" + UUID.randomUUID()).bind("127.0.0.1", 0);
     final Node node = Node.start(config);
     private final Bridge bridge = Bridge.start(
             node,
-            BridgeConfig.create()
-                    .withPort(Api.CONSUL, "0")
-                    .withPort(Api.DNS, "0")
-                    .withPort(Api.PROMETHEUS, "0"));
+            new BridgeConfig(
+                    Map.of(Api.CONSUL, ANY_PORT, Api.DNS, ANY_PORT, Api.PROMETHEUS, ANY_PORT),
+                    Set.of(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    "dc1",
+                    "consul"));
     private final List<Node> nodes = new ArrayList<>(List.of(node));
     private final Map<String, HttpServer> servers = new HashMap<>();
 

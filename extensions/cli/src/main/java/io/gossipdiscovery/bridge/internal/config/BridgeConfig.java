@@ -1,173 +1,58 @@
 package io.gossipdiscovery.bridge.internal.config;
 
-import io.gossipdiscovery.bridge.internal.Bridge;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a {@link Bridge}. Immutable: each {@code with} method returns a copy, or throws
- * an {@link IllegalArgumentException}.
+ * The settings of a bridge. The bridge reads the token file and the files for HTTPS again when they change.
+ *
+ * @param ports the listen address of each enabled API. Any address other than loopback needs a token file, or must be
+ *     open. Port 0 selects a free port
+ * @param open the APIs that need no token. The encryption of gossip traffic is not affected
+ * @param tokenFile a file with one token per line, one of which each HTTP port requires unless it is open
+ * @param certificate a PEM file with the chain of certificates, with which all HTTP ports serve HTTPS
+ * @param privateKey a PEM file with the key of the certificate in PKCS #8, without a password
+ * @param datacenter this cluster's name in Consul's API and in DNS, in lower case
+ * @param domain the DNS domain under which services are listed, in lower case and without a trailing dot
  */
-public final class BridgeConfig {
+public record BridgeConfig(
+        Map<Api, InetSocketAddress> ports,
+        Set<Api> open,
+        Optional<Path> tokenFile,
+        Optional<Path> certificate,
+        Optional<Path> privateKey,
+        String datacenter,
+        String domain) {
+
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 
-    private final Values values;
-
     /**
-     * The mutable values behind a configuration. They are modified only while a new copy is being
-     * built.
-     */
-    private static final class Values implements Cloneable {
-        Map<Api, InetSocketAddress> ports = Map.of();
-        Set<Api> open = Set.of();
-
-        @Nullable
-        Path tokenFile;
-
-        @Nullable
-        Path certificate;
-
-        @Nullable
-        Path privateKey;
-
-        String datacenter = "dc1";
-
-        String domain = "consul";
-
-        Values copy() {
-            try {
-                return (Values) clone();
-            } catch (CloneNotSupportedException e) {
-                throw new AssertionError(e);
-            }
-        }
-    }
-
-    private BridgeConfig(Values values) {
-        this.values = values;
-    }
-
-    /** Returns the default configuration, in which no API is enabled. */
-    public static BridgeConfig create() {
-        return new BridgeConfig(new Values());
-    }
-
-    private BridgeConfig with(Consumer<Values> change) {
-        Values copy = values.copy();
-        change.accept(copy);
-        return new BridgeConfig(copy);
-    }
-
-    /**
-     * Enables an API on the given address. Any address other than loopback also requires {@link
-     * #withTokenFile} or {@link #withOpen}.
+     * Normalizes the names.
      *
-     * @param address {@code PORT} for loopback, or {@code HOST:PORT}. Port 0 selects a free port
+     * @throws IllegalArgumentException if DNS cannot express one of them
      */
-    public BridgeConfig withPort(Api api, String address) {
-        Map<Api, InetSocketAddress> ports = new EnumMap<>(Api.class);
-        ports.putAll(values.ports);
-        ports.put(api, ListenAddress.parse(api, address));
-        return with(it -> it.ports = Collections.unmodifiableMap(ports));
-    }
-
-    /**
-     * Allows access to the given APIs without a token, for anyone who can reach their ports. The
-     * bridge logs a warning for each such API. The encryption of gossip traffic is not affected.
-     */
-    public BridgeConfig withOpen(Collection<Api> apis) {
-        return with(it -> it.open = Set.copyOf(apis));
-    }
-
-    /**
-     * Requires an access token on each HTTP port that is not {@linkplain #withOpen open}. The
-     * bridge reloads the token file when it changes.
-     *
-     * @param file a file with one token per line
-     */
-    public BridgeConfig withTokenFile(Path file) {
-        return with(it -> it.tokenFile = file);
-    }
-
-    /**
-     * Serves HTTPS in place of HTTP on all ports. The bridge reads the files again when they
-     * change.
-     *
-     * @param certificate a PEM file with the chain of certificates
-     * @param privateKey a PEM file with the key in PKCS #8, without a password
-     */
-    public BridgeConfig withTls(Path certificate, Path privateKey) {
-        return with(it -> {
-            it.certificate = certificate;
-            it.privateKey = privateKey;
-        });
-    }
-
-    /**
-     * Sets this cluster's datacenter name in Consul's API and in DNS. The default is {@code dc1}.
-     */
-    public BridgeConfig withDatacenter(String name) {
-        String lower = name.toLowerCase(Locale.ROOT);
-        if (!LABEL.matcher(lower).matches()) {
+    public BridgeConfig {
+        String label = datacenter.toLowerCase(Locale.ROOT);
+        if (!LABEL.matcher(label).matches()) {
             throw new IllegalArgumentException(
-                    "--datacenter is '" + name + "'. Use up to 63 letters, digits and hyphens.");
+                    "--datacenter is '" + datacenter + "'. Use up to 63 letters, digits and hyphens.");
         }
-        return with(it -> it.datacenter = lower);
-    }
-
-    /** Sets the DNS domain under which services are listed. The default is {@code consul}. */
-    public BridgeConfig withDomain(String name) {
-        String lower = name.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
-        if (lower.length() > 100 || !List.of(lower.split("\\.", -1)).stream().allMatch(LABEL.asMatchPredicate())) {
+        String labels = domain.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+        if (labels.length() > 100 || !List.of(labels.split("\\.", -1)).stream().allMatch(LABEL.asMatchPredicate())) {
             throw new IllegalArgumentException(
-                    "--domain is '" + name + "'. Use up to 100 letters, digits, hyphens and dots.");
+                    "--domain is '" + domain + "'. Use up to 100 letters, digits, hyphens and dots.");
         }
-        return with(it -> it.domain = lower);
-    }
-
-    /** Returns the listen address of each enabled API. */
-    public Map<Api, InetSocketAddress> ports() {
-        return values.ports;
-    }
-
-    /** Returns the APIs that need no token. */
-    public Set<Api> open() {
-        return values.open;
-    }
-
-    /** Returns the file with the tokens. */
-    public Optional<Path> tokenFile() {
-        return Optional.ofNullable(values.tokenFile);
-    }
-
-    /** Returns the file with the certificates for HTTPS. */
-    public Optional<Path> certificate() {
-        return Optional.ofNullable(values.certificate);
-    }
-
-    /** Returns the file with the private key for HTTPS. */
-    public Optional<Path> privateKey() {
-        return Optional.ofNullable(values.privateKey);
-    }
-
-    /** Returns the datacenter name in lower case. */
-    public String datacenter() {
-        return values.datacenter;
-    }
-
-    /** Returns the DNS domain in lower case, without a trailing dot. */
-    public String domain() {
-        return values.domain;
+        ports = Collections.unmodifiableMap(new TreeMap<>(ports));
+        open = Set.copyOf(open);
+        datacenter = label;
+        domain = labels;
     }
 }

@@ -4,7 +4,7 @@ import io.gossipdiscovery.internal.common.HostPort;
 import java.net.InetSocketAddress;
 
 /** Parses the options that say where an API listens. */
-final class ListenAddress {
+public final class ListenAddress {
 
     private ListenAddress() {}
 
@@ -14,7 +14,7 @@ final class ListenAddress {
      *
      * @throws IllegalArgumentException if the text has neither form
      */
-    static InetSocketAddress parse(Api api, String text) {
+    public static InetSocketAddress parse(Api api, String text) {
         String address = text.strip();
         InetSocketAddress parsed = HostPort.parse(address.matches("\\d+") ? "127.0.0.1:" + address : address)
                 .filter(HostPort::hasPort)

@@ -2,8 +2,15 @@ package io.gossipdiscovery.cli.internal.node;
 
 import io.gossipdiscovery.bridge.internal.config.Api;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
+import io.gossipdiscovery.bridge.internal.config.ListenAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /** The command line options for the bridge. */
@@ -50,12 +57,12 @@ final class BridgeOptions {
      * @throws IllegalArgumentException if an option is invalid
      */
     BridgeConfig config() {
-        BridgeConfig config = BridgeConfig.create()
-                .withOpen(open.stream().map(BridgeOptions::api).toList());
-        config = consul.isBlank() ? config : config.withPort(Api.CONSUL, consul);
-        config = dns.isBlank() ? config : config.withPort(Api.DNS, dns);
-        config = prometheus.isBlank() ? config : config.withPort(Api.PROMETHEUS, prometheus);
-        if (config.ports().isEmpty()) {
+        Set<Api> openApis = open.stream().map(BridgeOptions::api).collect(Collectors.toSet());
+        Map<Api, InetSocketAddress> ports = new EnumMap<>(Api.class);
+        given(consul).ifPresent(it -> ports.put(Api.CONSUL, ListenAddress.parse(Api.CONSUL, it)));
+        given(dns).ifPresent(it -> ports.put(Api.DNS, ListenAddress.parse(Api.DNS, it)));
+        given(prometheus).ifPresent(it -> ports.put(Api.PROMETHEUS, ListenAddress.parse(Api.PROMETHEUS, it)));
+        if (ports.isEmpty()) {
             refuseWithoutPort("--open", String.join(",", open));
             refuseWithoutPort("--token-file", tokenFile);
             refuseWithoutPort("--tls-certificate", tlsCertificate);
@@ -65,10 +72,18 @@ final class BridgeOptions {
         if (tlsCertificate.isBlank() != tlsKey.isBlank()) {
             throw new IllegalArgumentException("Set both --tls-certificate and --tls-key, or neither.");
         }
-        config = tokenFile.isBlank() ? config : config.withTokenFile(Path.of(tokenFile));
-        config = datacenter.isBlank() ? config : config.withDatacenter(datacenter);
-        config = domain.isBlank() ? config : config.withDomain(domain);
-        return tlsKey.isBlank() ? config : config.withTls(Path.of(tlsCertificate), Path.of(tlsKey));
+        return new BridgeConfig(
+                ports,
+                openApis,
+                given(tokenFile).map(Path::of),
+                given(tlsCertificate).map(Path::of),
+                given(tlsKey).map(Path::of),
+                given(datacenter).orElse("dc1"),
+                given(domain).orElse("consul"));
+    }
+
+    private static Optional<String> given(String value) {
+        return value.isBlank() ? Optional.empty() : Optional.of(value);
     }
 
     private static void refuseWithoutPort(String option, String value) {

@@ -8,6 +8,7 @@ import com.google.gson.JsonParser;
 import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.ServedNode;
+import io.gossipdiscovery.cli.internal.node.BridgeConfigs;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import java.net.http.HttpResponse;
@@ -161,7 +162,7 @@ class ConsulApiTest {
         assertThat(get("catalog/datacenters")).hasToString("[\"dc1\"]");
 
         try (ServedNode paris = new ServedNode()) {
-            BridgeConfig config = BridgeConfig.create().withDatacenter("Paris");
+            BridgeConfig config = BridgeConfigs.of("--consul=0", "--datacenter=Paris");
             BridgeContext context =
                     new BridgeContext(paris.node, config, paris.context.loop(), paris.context.counters());
             paris.serve(new ConsulApi(context, () -> true));

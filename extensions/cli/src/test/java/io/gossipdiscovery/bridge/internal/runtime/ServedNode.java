@@ -1,11 +1,11 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
 import io.gossipdiscovery.bridge.internal.config.Api;
-import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.http.AccessCheck;
 import io.gossipdiscovery.bridge.internal.http.ConnectionQuotas;
 import io.gossipdiscovery.bridge.internal.http.HttpConnection;
 import io.gossipdiscovery.bridge.internal.http.RequestHandler;
+import io.gossipdiscovery.cli.internal.node.BridgeConfigs;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
@@ -38,7 +38,7 @@ public final class ServedNode implements AutoCloseable {
     private final EventLoopGroup thread = new io.netty.channel.nio.NioEventLoopGroup(1);
 
     public final BridgeContext context =
-            new BridgeContext(node, BridgeConfig.create(), thread.next(), new BridgeCounters());
+            new BridgeContext(node, BridgeConfigs.of(), thread.next(), new BridgeCounters());
     private InetSocketAddress http;
 
     public InetSocketAddress serve(RequestHandler handler) {
