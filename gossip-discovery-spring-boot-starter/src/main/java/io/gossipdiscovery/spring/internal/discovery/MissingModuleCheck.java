@@ -2,8 +2,8 @@ package io.gossipdiscovery.spring.internal.discovery;
 
 import io.gossipdiscovery.spring.discovery.GossipDiscoveryClient;
 import io.gossipdiscovery.spring.discovery.GossipReactiveDiscoveryClient;
+import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.internal.properties.LoadBalancerSwitch;
-import io.gossipdiscovery.spring.internal.properties.MissingModuleException;
 import io.gossipdiscovery.spring.spi.RegistryMerger;
 import java.util.List;
 import org.slf4j.Logger;
@@ -42,6 +42,9 @@ public final class MissingModuleCheck implements SmartInitializingSingleton, Aop
             "org.springframework.cloud.kubernetes.",
             "com.alibaba.cloud.nacos.");
 
+    private static final String ADD_MODULE =
+            "Add the dependency io.gossipdiscovery:gossip-discovery-%s, and do not exclude its auto-configuration. ";
+
     private static final Logger log = LoggerFactory.getLogger(MissingModuleCheck.class);
 
     private final ApplicationContext context;
@@ -53,10 +56,11 @@ public final class MissingModuleCheck implements SmartInitializingSingleton, Aop
     @Override
     public void afterSingletonsInstantiated() {
         if (LoadBalancerSwitch.isOn(context.getEnvironment()) && !context.containsBean(CALLS_BEAN)) {
-            throw new MissingModuleException(
-                    LoadBalancerSwitch.PROPERTY + " is true, but that load balancer is in an optional module",
-                    "gossip-discovery-calls",
-                    "To use the load balancer of Spring Cloud instead, remove the properties gossip.discovery.load-balancer.*.");
+            throw new InvalidGossipPropertyException(
+                    LoadBalancerSwitch.PROPERTY,
+                    "is true, but that load balancer is in an optional module",
+                    ADD_MODULE.formatted("calls")
+                            + "To use the load balancer of Spring Cloud instead, remove the properties gossip.discovery.load-balancer.*.");
         }
         if (!hasBean(RegistryMerger.class.getName())) {
             for (Object bean : context.getBeansOfType(DiscoveryClient.class).values()) {
@@ -107,12 +111,13 @@ public final class MissingModuleCheck implements SmartInitializingSingleton, Aop
                     "This application has its own discovery client beside gossip: {}. If both know a service, Spring Cloud uses only the first list. To merge the lists, add the dependency io.gossipdiscovery:gossip-discovery-migration.",
                     String.join(", ", others));
         } else if (!registries.isEmpty()) {
-            throw new MissingModuleException(
-                    "This application has gossip and another registry's discovery client: "
+            throw new InvalidGossipPropertyException(
+                    "This application",
+                    "has gossip and another registry's discovery client: "
                             + String.join(", ", registries)
                             + ". Spring Cloud would use only the first list that is not empty, so some instances would get all calls and others none",
-                    "gossip-discovery-migration",
-                    "It merges the lists. If you need only one registry, remove or disable the other client, or set gossip.discovery.enabled to false.");
+                    ADD_MODULE.formatted("migration")
+                            + "It merges the lists. If you need only one registry, remove or disable the other client, or set gossip.discovery.enabled to false.");
         }
     }
 

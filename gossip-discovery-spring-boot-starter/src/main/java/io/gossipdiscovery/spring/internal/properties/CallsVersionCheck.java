@@ -25,8 +25,9 @@ final class CallsVersionCheck implements ApplicationContextInitializer<Configura
     /** A version is null if the classes do not come from a jar, as in an IDE. */
     static void check(@Nullable String starter, @Nullable String module) {
         if (starter != null && module != null && !starter.equals(module)) {
-            throw new MissingModuleException(
-                    "The starter has version %s, but gossip-discovery-calls has version %s".formatted(starter, module),
+            throw new InvalidGossipPropertyException(
+                    "The starter",
+                    "has version %s, but gossip-discovery-calls has version %s".formatted(starter, module),
                     "Change the dependency to io.gossipdiscovery:gossip-discovery-calls:%s, or import the BOM io.gossipdiscovery:gossip-discovery-bom, which gives all modules the same version."
                             .formatted(starter));
         }

@@ -4,8 +4,8 @@ import java.io.Serial;
 import java.util.function.Supplier;
 
 /**
- * Reports an invalid property. If it stops the start of an application, Spring Boot shows the
- * property, the problem and the fix instead of a stack trace.
+ * Reports an invalid property, or a dependency that does not fit the application's setup. If it stops the start of an
+ * application, Spring Boot shows the problem and the fix instead of a stack trace.
  */
 public final class InvalidGossipPropertyException extends RuntimeException {
     @Serial
@@ -16,7 +16,7 @@ public final class InvalidGossipPropertyException extends RuntimeException {
     /**
      * Creates an exception that says what is wrong with a property and how to correct it.
      *
-     * @param property full name of the property
+     * @param property full name of the property, or else the subject of the sentence
      * @param problem text that follows the name in the message, such as "is 0, which is not a port"
      * @param fix sentences that tell the user what to write instead
      */

@@ -20,7 +20,6 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
-import io.gossipdiscovery.spring.internal.properties.MissingModuleException;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.micrometer.observation.ObservationHandler;
 import java.time.Duration;
@@ -115,7 +114,7 @@ class DiscoveryAloneTest {
     void theLoadBalancerWithoutItsModuleStopsTheStart(CapturedOutput output) {
         assertThatThrownBy(() -> applications.start(
                         "shop", "gossip.discovery.load-balancer.enabled=true", "spring.main.lazy-initialization=true"))
-                .isInstanceOf(MissingModuleException.class);
+                .isInstanceOf(InvalidGossipPropertyException.class);
 
         assertThat(output)
                 .containsSubsequence(
