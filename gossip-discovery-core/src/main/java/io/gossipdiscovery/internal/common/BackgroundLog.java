@@ -113,11 +113,12 @@ public final class BackgroundLog {
 
     private static Executor newWriter() {
         ThreadPoolExecutor writer = new ThreadPoolExecutor(
-                1, 1, IDLE_MILLIS, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(MAX_WAITING_LINES), task -> {
-                    Thread thread = new Thread(task, "gossip-log");
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                1,
+                1,
+                IDLE_MILLIS,
+                TimeUnit.MILLISECONDS,
+                new LinkedBlockingQueue<>(MAX_WAITING_LINES),
+                DaemonThreads.factory("gossip-log"));
         writer.allowCoreThreadTimeOut(true);
         return writer;
     }

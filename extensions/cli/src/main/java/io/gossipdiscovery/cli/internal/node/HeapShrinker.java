@@ -1,6 +1,6 @@
 package io.gossipdiscovery.cli.internal.node;
 
-import java.util.concurrent.Executors;
+import io.gossipdiscovery.internal.common.DaemonThreads;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,12 +17,7 @@ final class HeapShrinker {
 
     /** Starts checking once a second whether the heap should be shrunk, until the process exits. */
     static void keep() {
-        Executors.newSingleThreadScheduledExecutor(task -> {
-                    Thread thread = new Thread(task, "gossip-heap");
-                    thread.setDaemon(true);
-                    return thread;
-                })
-                .scheduleWithFixedDelay(new HeapShrinker()::shrink, 0, 1, TimeUnit.SECONDS);
+        DaemonThreads.named("gossip-heap").scheduleWithFixedDelay(new HeapShrinker()::shrink, 0, 1, TimeUnit.SECONDS);
     }
 
     /**
