@@ -6,10 +6,12 @@ import static io.gossipdiscovery.internal.config.SettingName.CLIENT_MODE;
 import static io.gossipdiscovery.internal.config.SettingName.INSTANCE_ADDRESS;
 import static io.gossipdiscovery.internal.config.SettingName.SHUTDOWN_GRACE;
 
+import io.gossipdiscovery.internal.catalog.records.MemberListener;
 import io.gossipdiscovery.internal.common.BackgroundLog;
+import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.message.DropReason;
-import io.gossipdiscovery.internal.swim.runtime.SwimListener;
+import io.gossipdiscovery.internal.swim.message.WireVersions;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -24,9 +26,21 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
- * Logs problems that an operator must know: unreachable addresses, lost events, too much metadata.
+ * Logs problems that an operator must know: unreachable addresses, lost events, incompatible peers, ignored records and
+ * too much metadata.
  */
-final class WarningLogger implements SwimListener {
+final class WarningLogger implements MemberListener {
+    /**
+     * Maximum number of warnings about other nodes in a {@link #PERIOD}. A suppressed warning can still be logged in a
+     * later period. The limit is needed because anyone can trigger a warning if the cluster has no encryption key.
+     */
+    static final int MAX_WARNINGS = 100;
+
+    static final Duration PERIOD = Duration.ofHours(1);
+
+    /** Maximum number of warnings to remember. A forgotten one can be logged again. */
+    private static final int MAX_REMEMBERED = 1024;
+
     /**
      * How long the health report lists a local service as unreachable after another node reported
      * that it cannot connect to it. Does not affect load balancing.
@@ -48,6 +62,10 @@ final class WarningLogger implements SwimListener {
 
     private volatile boolean isUnreached;
     private boolean ignoresMetadata;
+
+    private final Map<String, Boolean> logged = new LruMap<>(MAX_REMEMBERED);
+    private long periodStartNanos = System.nanoTime();
+    private int warnings;
 
     WarningLogger(NodeConfig config, NodeView view, boolean hasSeeds) {
         this.config = config;
@@ -150,6 +168,34 @@ final class WarningLogger implements SwimListener {
                     "This node stops before other nodes have confirmed its last events. If other nodes are running, they may never get them. It knows {} other nodes.",
                     view.peers());
         }
+    }
+
+    @Override
+    public void versionsConflict(Address from, Address peer, WireVersions own, WireVersions theirs) {
+        warnOnce("Cannot exchange packets with " + peer + ": " + own.explainConflict(theirs, "this node"));
+    }
+
+    @Override
+    public void recordDropped(NodeId owner, String reason) {
+        warnOnce("Ignored a part of what node %s announces: %s. Correct its registration"
+                .formatted(owner.address(), reason));
+    }
+
+    private void warnOnce(String warning) {
+        if (admit(warning, System.nanoTime())) {
+            log.warn("{}", warning);
+        }
+    }
+
+    /** Returns whether a warning is new and within the limit. If so, it counts as logged. Event loop only. */
+    boolean admit(String warning, long nowNanos) {
+        if (nowNanos - periodStartNanos >= PERIOD.toNanos()) {
+            periodStartNanos = nowNanos;
+            warnings = 0;
+        }
+        boolean isAdmitted = warnings < MAX_WARNINGS && logged.put(warning, true) == null;
+        warnings += isAdmitted ? 1 : 0;
+        return isAdmitted;
     }
 
     @Override

@@ -4,13 +4,13 @@ import static io.gossipdiscovery.internal.common.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.internal.client.NodeClient;
+import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
 import io.gossipdiscovery.internal.join.SeedAnswer;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.node.Nodes;
-import io.gossipdiscovery.internal.report.history.IncompatiblePeerLogger;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.PacketReader;
@@ -25,9 +25,11 @@ import io.gossipdiscovery.internal.transport.encryption.KeyRing;
 import io.gossipdiscovery.internal.transport.encryption.PacketCipher;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.NodeId;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.net.DatagramPacket;
@@ -37,12 +39,16 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,7 +66,19 @@ class MixedReleasesTest {
     @RegisterExtension
     final Nodes nodes = new Nodes();
 
-    private final List<String> log = new CopyOnWriteArrayList<>();
+    private final PrintStream console = System.err;
+    private final ByteArrayOutputStream log = new ByteArrayOutputStream();
+
+    @BeforeEach
+    void captureTheLog() {
+        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+    }
+
+    @AfterEach
+    void restoreTheConsole() {
+        System.setErr(console);
+        console.print(log.toString(StandardCharsets.UTF_8));
+    }
 
     @Test
     void anEncryptedClusterWorksWithALaterRelease() throws IOException {
@@ -74,7 +92,7 @@ class MixedReleasesTest {
         assertThat(new NodeClient(config(KEY)).members(old.self().address())).hasSize(2);
         assertThat(count(old, "version") + count(old, "malformed") + count(old, "truncated"))
                 .isZero();
-        assertThat(log).isEmpty();
+        assertThat(loggedConflicts()).isEmpty();
     }
 
     /** Each of the two nodes takes the other one for a later release. */
@@ -87,7 +105,7 @@ class MixedReleasesTest {
 
         await("several packets").until(() -> count(seed, "version") > 2 && count(joiner, "version") > 2);
 
-        assertThat(log)
+        assertThat(loggedConflicts())
                 .containsExactlyInAnyOrder(
                         "Cannot exchange packets with " + address(seed) + ": " + CONFLICT,
                         "Cannot exchange packets with " + address(joiner) + ": " + CONFLICT);
@@ -115,7 +133,7 @@ class MixedReleasesTest {
 
         await("both are dropped").until(() -> count(node, "not_encrypted") == 1 && count(node, "corrupt") == 1);
         assertThat(count(node, "version")).isZero();
-        assertThat(log).isEmpty();
+        assertThat(loggedConflicts()).isEmpty();
     }
 
     @Test
@@ -224,8 +242,16 @@ class MixedReleasesTest {
     }
 
     private Node start(String key, Network network, String... seeds) {
-        return nodes.add(Node.start(
-                config(key).seeds(seeds), List.of(), network, new IncompatiblePeerLogger(log::add, System::nanoTime)));
+        return nodes.add(Node.start(config(key).seeds(seeds), List.of(), network));
+    }
+
+    private List<String> loggedConflicts() {
+        BackgroundLog.flush();
+        return Pattern.compile("Cannot exchange packets with .* speaks wire .*")
+                .matcher(log.toString(StandardCharsets.UTF_8))
+                .results()
+                .map(MatchResult::group)
+                .toList();
     }
 
     private static NodeConfig config(String key) {
