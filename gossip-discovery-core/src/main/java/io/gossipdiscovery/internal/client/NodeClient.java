@@ -174,15 +174,6 @@ public final class NodeClient {
         }
     }
 
-    /** Thrown if the node runs an earlier release, which does not know the request. */
-    public static final class UnknownRequestException extends IOException {
-        private static final long serialVersionUID = 1L;
-
-        private UnknownRequestException() {
-            super("it does not know this request");
-        }
-    }
-
     /** Thrown if no seed has answered. The cause is the most telling failure, or null if the seeds have no address. */
     public static final class NoSeedException extends IOException {
         private static final long serialVersionUID = 1L;
@@ -505,7 +496,7 @@ public final class NodeClient {
             throw new VersionConflictException(part.from(), theirs);
         }
         if (!WireVersions.CURRENT.contains(part.header().version())) {
-            throw new UnknownRequestException();
+            throw new IOException("it does not know this request");
         }
     }
 

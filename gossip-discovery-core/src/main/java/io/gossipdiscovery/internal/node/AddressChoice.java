@@ -52,7 +52,7 @@ final class AddressChoice {
      */
     void contactedBy(Address other) {
         if (!hasFoundPeer && check.isDone()) {
-            check = CompletableFuture.runAsync(() -> reconsider(List.of(other), false), threads.background());
+            check = CompletableFuture.runAsync(() -> reconsider(List.of(other), false), threads.background);
         }
     }
 
@@ -60,7 +60,7 @@ final class AddressChoice {
     void peerFound() {
         if (!hasFoundPeer) {
             hasFoundPeer = true;
-            threads.background().execute(() -> {
+            threads.background.execute(() -> {
                 List<Address> others = new ArrayList<>(seeds.addresses());
                 List<Address> peers = peers().toList();
                 if (peers.stream().anyMatch(others::contains)) {
@@ -79,7 +79,7 @@ final class AddressChoice {
             watcher.check(
                     bind.advertised(1),
                     () -> Stream.concat(seeds.addresses().stream(), peers()),
-                    threads.seeds(),
+                    threads.seeds,
                     next -> {
                         if (bind.moveToOneOf(List.of(next))) {
                             restart.run();

@@ -11,12 +11,10 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.NodeId;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,14 +82,6 @@ public final class CatalogDriver implements MemberListener {
 
     public List<Member> members() {
         return members.list();
-    }
-
-    Optional<Member> member(Address address) {
-        return members.at(address);
-    }
-
-    Collection<Member> membersWithProblems() {
-        return members.withProblems();
     }
 
     /** Returns the callers on this node. Any thread may change the list. */

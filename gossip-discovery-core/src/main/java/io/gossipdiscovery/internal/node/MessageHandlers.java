@@ -83,7 +83,7 @@ final class MessageHandlers implements SwimListener {
      * slow handler does not delay the others.
      */
     Subscription respond(String name, Function<byte[], byte @Nullable []> function) {
-        Handler handler = new Handler(function, new CallbackQueue(new SerialExecutor(threads.callbacks())));
+        Handler handler = new Handler(function, new CallbackQueue(new SerialExecutor(threads.callbacks)));
         handlers.put(name, handler);
         return () -> handlers.remove(name, handler);
     }
@@ -136,7 +136,7 @@ final class MessageHandlers implements SwimListener {
         OpenQuery query = openQueries.get(sequence);
         if (query != null && payload != null) {
             query.responses.put(member, payload);
-            query.callbacks = query.callbacks.thenRunAsync(() -> query.pass(member, payload), threads.futures());
+            query.callbacks = query.callbacks.thenRunAsync(() -> query.pass(member, payload), threads.futures);
         }
     }
 
@@ -160,7 +160,7 @@ final class MessageHandlers implements SwimListener {
     private void end(long sequence, Consumer<OpenQuery> completion) {
         OpenQuery query = openQueries.remove(sequence);
         if (query != null) {
-            CompletableFuture.runAsync(() -> completion.accept(query), threads.futures())
+            CompletableFuture.runAsync(() -> completion.accept(query), threads.futures)
                     .runAfterBoth(query.callbacks, unfinishedQueries::decrementAndGet);
         }
     }

@@ -7,10 +7,12 @@ import io.gossipdiscovery.internal.transport.EventLoopThread;
 import io.gossipdiscovery.internal.transport.PortProbe;
 import io.gossipdiscovery.internal.transport.SocketTransport;
 import io.gossipdiscovery.internal.transport.TcpLimits;
+import io.gossipdiscovery.internal.transport.TcpProbe;
 import io.gossipdiscovery.internal.transport.Transport;
 import io.gossipdiscovery.model.Address;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.function.Consumer;
 
 /** Carries packets between nodes, through sockets or, in tests, in memory. */
 @FunctionalInterface
@@ -29,7 +31,7 @@ public interface Network {
     Transport bind(EventLoopThread eventLoop, InetAddress ip, int port) throws IOException;
 
     /** Starts a check by opening a TCP connection to the port of an instance. Event loop only. */
-    default void probe(PortCheckScheduler.Check check, PortProbe.Threads threads, PortProbe.Listener listener) {
+    default void probe(PortCheckScheduler.Check check, PortProbe.Threads threads, Consumer<TcpProbe.Result> listener) {
         new PortProbe(check.target().host(), check.target().port(), threads, listener)
                 .checkProgram(check.instance().secure(), PortCheckScheduler.TIMEOUT);
     }

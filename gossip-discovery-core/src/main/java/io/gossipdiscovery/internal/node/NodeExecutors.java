@@ -3,12 +3,13 @@ package io.gossipdiscovery.internal.node;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.common.DaemonThreads;
 import java.util.List;
-import java.util.concurrent.Executor;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * The executors of a node, apart from its event loop. Their threads are daemons and terminate when idle. Tasks
@@ -24,18 +25,45 @@ final class NodeExecutors {
     /** Maximum time that {@link #close} waits for a running task of each executor. */
     private static final long CLOSE_MILLIS = 1_000;
 
+    /** Maximum time to wait for the event loop, or for another thread to close the node. */
+    private static final long WAIT_SECONDS = 5;
+
     /** The number of threads for the blocking steps of port checks. Further steps are queued. */
     private static final int BLOCKING_CHECK_THREADS = 2;
 
     private final int port;
-    private final ExecutorService events;
-    private final ExecutorService callbacks;
-    private final ThreadPoolExecutor futures;
-    private final ExecutorService seeds;
-    private final ScheduledThreadPoolExecutor blockingChecks;
 
-    private final ScheduledThreadPoolExecutor background;
-    private final ScheduledThreadPoolExecutor keyFile;
+    /** The thread for the subscribers of {@link NodeMessaging#subscribe}. */
+    final ExecutorService events;
+
+    /**
+     * The thread pool that runs watchers and query handlers. It starts another thread if all are busy. Each
+     * watcher or handler uses at most one thread at a time.
+     */
+    final ExecutorService callbacks;
+
+    /**
+     * The executor that completes the futures which the node returns to the application.
+     * The executor starts an additional thread if an application callback blocks. After {@link
+     * #close}, tasks run on the calling thread.
+     */
+    final ThreadPoolExecutor futures;
+
+    /** The pool for lookups of seeds, which uses one thread for each running lookup. */
+    final ExecutorService seeds;
+
+    /**
+     * The pool for the steps of a port check that may block: name lookups and the
+     * application's proxy selector. {@link PortCheckScheduler} limits the length
+     * of its queue.
+     */
+    final ScheduledThreadPoolExecutor blockingChecks;
+
+    /** The thread for timers and other short tasks of the node, which must not block. */
+    final ScheduledThreadPoolExecutor background;
+
+    /** The thread that reads the key file. */
+    final ScheduledThreadPoolExecutor keyFile;
 
     NodeExecutors(int port) {
         this.port = port;
@@ -54,52 +82,6 @@ final class NodeExecutors {
     /** Returns a new executor with one thread. The caller must shut it down. */
     ExecutorService newCallbackThread(String name) {
         return executor("gossip-" + name + "-" + port);
-    }
-
-    /** Returns the thread for the subscribers of {@link NodeMessaging#subscribe}. */
-    ExecutorService events() {
-        return events;
-    }
-
-    /**
-     * Returns the thread pool that runs watchers and query handlers. It starts another thread if all are busy. Each
-     * watcher or handler uses at most one thread at a time.
-     */
-    Executor callbacks() {
-        return callbacks;
-    }
-
-    /**
-     * Returns the executor that completes the futures which the node returns to the application.
-     * The executor starts an additional thread if an application callback blocks. After {@link
-     * #close}, tasks run on the calling thread.
-     */
-    Executor futures() {
-        return futures;
-    }
-
-    /** Returns the thread for timers and other short tasks of the node, which must not block. */
-    ScheduledExecutorService background() {
-        return background;
-    }
-
-    /** Returns the pool for lookups of seeds, which uses one thread for each running lookup. */
-    Executor seeds() {
-        return seeds;
-    }
-
-    /** Returns the thread that reads the key file. */
-    ScheduledExecutorService keyFile() {
-        return keyFile;
-    }
-
-    /**
-     * Returns the pool for the steps of a port check that may block: name lookups and the
-     * application's proxy selector. {@link PortCheckScheduler} limits the length
-     * of its queue.
-     */
-    Executor blockingChecks() {
-        return blockingChecks;
     }
 
     /** Runs a shutdown task on its own thread, so that {@link #close} does not interrupt it. */
@@ -137,6 +119,27 @@ final class NodeExecutors {
             Thread.currentThread().interrupt();
         }
         ending.forEach(ExecutorService::shutdownNow);
+    }
+
+    /**
+     * Waits up to {@link #WAIT_SECONDS} for the future. An interrupt does not end the wait, and the
+     * interrupt flag stays set.
+     */
+    static void await(CompletableFuture<Void> event) {
+        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
+        boolean isInterrupted = false;
+        while (!event.isDone() && endNanos - System.nanoTime() > 0) {
+            try {
+                event.get(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException e) {
+                isInterrupted = true;
+            } catch (ExecutionException | TimeoutException e) {
+                // the wait is best effort, so continue anyway
+            }
+        }
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private ThreadPoolExecutor growingPool(String name) {

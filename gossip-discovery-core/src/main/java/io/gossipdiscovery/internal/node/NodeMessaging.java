@@ -88,7 +88,7 @@ final class NodeMessaging implements Messaging {
         this.threads = threads;
         this.handlers = handlers;
         this.isActive = isActive;
-        defaultQueue = new SubscriberQueue(threads.events(), this::unregister);
+        defaultQueue = new SubscriberQueue(threads.events, this::unregister);
         handlers.eventQueues().add(defaultQueue);
         clock.start(System.nanoTime());
     }

@@ -39,7 +39,7 @@ final class NodeView implements SwimListener {
         this.self = self;
         this.driver = driver;
         this.threads = threads;
-        watchers = new Watchers(threads.callbacks(), System::nanoTime);
+        watchers = new Watchers(threads.callbacks, System::nanoTime);
     }
 
     NodeId self() {
@@ -51,7 +51,7 @@ final class NodeView implements SwimListener {
     }
 
     Optional<Member> member(Address address) {
-        return driver.member(address);
+        return driver.members.at(address);
     }
 
     CatalogSnapshot catalog() {
@@ -87,6 +87,8 @@ final class NodeView implements SwimListener {
             peers = swim.peers();
         }
 
+        localHealth = swim.localHealth();
+        isIsolated = swim.isIsolated();
         driver.run(System.nanoTime());
     }
 
@@ -99,7 +101,7 @@ final class NodeView implements SwimListener {
     /** Asynchronously notifies each watcher whose snapshot has changed. */
     void notifyWatchers() {
         if (watchers.isWatched() && isNotifying.compareAndSet(false, true)) {
-            threads.background().execute(() -> {
+            threads.background.execute(() -> {
                 isNotifying.set(false);
                 watchers.changed();
             });
@@ -117,15 +119,5 @@ final class NodeView implements SwimListener {
         // Reset the flag, because the event loop may have crashed after setting it but before
         // scheduling the task that notifies the watchers.
         isNotifying.set(false);
-    }
-
-    @Override
-    public void localHealthChanged(int score) {
-        localHealth = score;
-    }
-
-    @Override
-    public void isolationChanged(boolean isIsolated) {
-        this.isIsolated = isIsolated;
     }
 }

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,23 +38,19 @@ public final class PortProbe extends SimpleChannelInboundHandler<Object> {
      */
     public record Threads(EventLoopThread eventLoop, Executor blocking) {}
 
-    /** Gets the result of a probe once, on any of its threads. It must not block. */
-    @FunctionalInterface
-    public interface Listener {
-
-        void ended(Result result);
-    }
-
     private final String host;
     private final int port;
     private final Threads threads;
-    private final Listener listener;
+
+    /** Gets the result of a probe once, on any of its threads. It must not block. */
+    private final Consumer<Result> listener;
+
     private @Nullable Channel channel;
     private Future<?> stall = CompletableFuture.completedFuture(null);
 
     private boolean hasEnded;
 
-    public PortProbe(String host, int port, Threads threads, Listener listener) {
+    public PortProbe(String host, int port, Threads threads, Consumer<Result> listener) {
         this.host = host;
         this.port = port;
         this.threads = threads;
@@ -147,7 +144,7 @@ public final class PortProbe extends SimpleChannelInboundHandler<Object> {
             if (channel != null && channel.isRegistered()) {
                 channel.close();
             }
-            listener.ended(result);
+            listener.accept(result);
         }
     }
 }

@@ -125,7 +125,9 @@ class ClusterTest {
         assertThat(why.steps())
                 .extracting(Explanation.Step::kind)
                 .contains(Explanation.Kind.SUSPECTED, Explanation.Kind.DECLARED_DEAD);
-        assertThat(why.toString()).startsWith(two.self() + " is DEAD");
+        assertThat(why.member().orElseThrow())
+                .returns(two.self(), Member::id)
+                .returns(MemberStatus.DEAD, Member::status);
         assertThat(one.history().explain(three.self().address()).steps()).isEmpty();
     }
 

@@ -20,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -93,11 +94,12 @@ class DeadInstancesTest {
         }
 
         @Override
-        public void probe(PortCheckScheduler.Check check, PortProbe.Threads threads, PortProbe.Listener listener) {
+        public void probe(
+                PortCheckScheduler.Check check, PortProbe.Threads threads, Consumer<TcpProbe.Result> listener) {
             if (isStopped) {
-                listener.ended(TcpProbe.Result.REFUSED);
+                listener.accept(TcpProbe.Result.REFUSED);
             } else if (check.target().host().equals("127.0.0.2")) {
-                listener.ended(TcpProbe.Result.NO_REPLY);
+                listener.accept(TcpProbe.Result.NO_REPLY);
             } else {
                 SOCKETS.probe(check, threads, listener);
             }

@@ -418,10 +418,8 @@ final class Cluster implements AutoCloseable {
                     .forEach(member -> member.checkNow(node.self().address()));
             return node.members().stream()
                     .filter(it -> it.status().isLive() && !it.id().equals(node.self()))
-                    .allMatch(it -> TRUE.equals(node.history()
-                            .explain(it.id().address())
-                            .agreement()
-                            .isSame()));
+                    .allMatch(it -> TRUE.equals(
+                            node.history().agreement(it.id().address()).isSame()));
         });
     }
 

@@ -4,6 +4,7 @@ import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.diagnostics.Problem;
+import io.gossipdiscovery.internal.common.HostPort;
 import io.gossipdiscovery.internal.node.CallsModule;
 import io.gossipdiscovery.internal.report.problems.CatalogProblems;
 import io.gossipdiscovery.model.Address;
@@ -105,8 +106,7 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
     }
 
     public static String address(Instance instance) {
-        boolean isV6 = instance.host().contains(":");
-        return (isV6 ? "[" + instance.host() + "]" : instance.host()) + ":" + instance.port();
+        return new HostPort(instance.host(), instance.port()).toString();
     }
 
     /** Returns the status of an instance for callers, such as {@code up} or {@code draining}. */

@@ -6,6 +6,7 @@ import io.gossipdiscovery.test.GossipTestCluster;
 import io.gossipdiscovery.test.internal.MemoryCluster;
 import io.gossipdiscovery.test.internal.MemoryNetwork;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -27,21 +28,16 @@ record GossipTestContextCustomizer(ClusterSpec spec) implements ContextCustomize
         sources.addLast(new MapPropertySource("gossipTestDefaults", defaultSettings()));
         BeanDefinitionRegistry registry = (BeanDefinitionRegistry) context.getBeanFactory();
         MemoryNetwork network = new MemoryNetwork();
-        add(registry, NodeStarter.class, new RootBeanDefinition(NodeStarter.class, () -> network::start));
-        add(
-                registry,
-                TestClusterLifecycle.class,
-                new RootBeanDefinition(
-                        TestClusterLifecycle.class, () -> new TestClusterLifecycle(spec, network, context)));
+        add(registry, NodeStarter.class, () -> network::start);
+        add(registry, TestClusterLifecycle.class, () -> new TestClusterLifecycle(spec, network, context));
         add(
                 registry,
                 GossipTestCluster.class,
-                new RootBeanDefinition(
-                        GossipTestCluster.class,
-                        () -> context.getBean(TestClusterLifecycle.class).cluster()));
+                () -> context.getBean(TestClusterLifecycle.class).cluster());
     }
 
-    private static void add(BeanDefinitionRegistry registry, Class<?> type, RootBeanDefinition definition) {
+    private static <T> void add(BeanDefinitionRegistry registry, Class<T> type, Supplier<T> bean) {
+        RootBeanDefinition definition = new RootBeanDefinition(type, bean);
         definition.setRole(BeanDefinition.ROLE_INFRASTRUCTURE);
         // Exclude the bean from AOT code generation. This customizer also runs in AOT mode, and
         // registers the bean itself.

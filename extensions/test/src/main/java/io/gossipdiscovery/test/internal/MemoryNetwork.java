@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,8 +63,9 @@ public final class MemoryNetwork {
         }
 
         @Override
-        public void probe(PortCheckScheduler.Check check, PortProbe.Threads threads, PortProbe.Listener listener) {
-            listener.ended(resultAt(check.node().address()));
+        public void probe(
+                PortCheckScheduler.Check check, PortProbe.Threads threads, Consumer<TcpProbe.Result> listener) {
+            listener.accept(resultAt(check.node().address()));
         }
 
         @Override

@@ -17,7 +17,6 @@ import io.gossipdiscovery.internal.swim.message.Codec;
 import io.gossipdiscovery.model.ProblemKind;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,13 +41,8 @@ public record Diagnosis(List<Problem> problems, @Nullable CallGraph callGraph) {
     }
 
     private static Problem problem(Codec codec, Problem it) {
-        // The kind is sent by name, so that a later release can add one at any position.
-        String name = text(codec, it.kind().name());
         return new Problem(
-                Stream.of(ProblemKind.values())
-                        .filter(kind -> kind.name().equals(name))
-                        .findAny()
-                        .orElse(ProblemKind.CALLS_UNKNOWN),
+                codec.namedConstant(it.kind(), ProblemKind.CALLS_UNKNOWN),
                 text(codec, it.subject()),
                 codec.constant(it.severity(), Problem.Severity.WARNING),
                 text(codec, it.summary()),

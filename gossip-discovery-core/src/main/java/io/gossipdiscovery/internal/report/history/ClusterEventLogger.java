@@ -1,5 +1,6 @@
 package io.gossipdiscovery.internal.report.history;
 
+import io.gossipdiscovery.internal.common.HostPort;
 import io.gossipdiscovery.internal.report.Sentences;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.model.Instance;
@@ -117,7 +118,6 @@ public final class ClusterEventLogger implements Consumer<HistoryEntry> {
             return "Node " + member.id().address();
         }
         Instance first = member.instances().get(0);
-        String host = first.host().contains(":") ? "[" + first.host() + "]" : first.host();
-        return first.service() + " at " + host + ":" + first.port();
+        return first.service() + " at " + new HostPort(first.host(), first.port());
     }
 }

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param address the address of the member
  * @param member the current state of the member, or empty if it is not known
  * @param status when and why the member entered its current status
- * @param agreement whether the member has the same view of the cluster as this node
  * @param lastReply when the member last replied to a probe from this node, or null
  * @param steps the member's history, oldest first. Empty if the member never had a problem
  * @param confirmations number of peers that are known to agree with this node about the member
@@ -27,7 +26,6 @@ public record Explanation(
         Address address,
         Optional<Member> member,
         Status status,
-        Agreement agreement,
         @Nullable Instant lastReply,
         List<Step> steps,
         int confirmations) {
@@ -142,13 +140,4 @@ public record Explanation(
             FailureEvidence evidence,
             int reporters,
             @Nullable Instant deadAt) {}
-
-    /** Returns the current state, then one line for each event. */
-    @Override
-    public String toString() {
-        StringBuilder text = new StringBuilder();
-        text.append(member.map(known -> known.id() + " is " + known.status()).orElse(address + " is not known"));
-        steps.forEach(step -> text.append('\n').append(step.at).append(' ').append(step.text));
-        return text.toString();
-    }
 }

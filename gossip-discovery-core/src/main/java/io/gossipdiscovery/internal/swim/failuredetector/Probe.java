@@ -1,7 +1,6 @@
 package io.gossipdiscovery.internal.swim.failuredetector;
 
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
-import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
@@ -86,13 +85,12 @@ final class Probe {
      * @param reply the packet that answered the probe, or null if none arrived
      * @param evidence how the probe failed, if there was no reply
      */
-    ProbeResult result(@Nullable Packet reply, @Nullable FailureEvidence evidence, long nowNanos) {
+    ProbeResult result(@Nullable Packet reply, long nowNanos) {
         List<NodeId> silent = new ArrayList<>();
         silentHelpers.forEach(helper -> silent.add(helper.id()));
         return new ProbeResult(
                 target,
                 reply == null ? null : replyPath(reply),
-                evidence,
                 attempts,
                 List.copyOf(nacks),
                 silent,

@@ -232,7 +232,7 @@ final class Prober {
 
     private void fail(Probe probe, FailureEvidence evidence) {
         end(probe);
-        ProbeResult result = probe.result(null, evidence, context.now());
+        ProbeResult result = probe.result(null, context.now());
         context.listeners().notify(l -> l.probeEnded(result));
         probe.member.contact().probeFailedNanos = context.now();
         if (!probe.targetExists()) {
@@ -292,7 +292,7 @@ final class Prober {
             isolation.probeAnswered(probe.target);
         }
         transportCheck.probeAnswered(probe.member);
-        ProbeResult result = probe.result(packet, null, context.now());
+        ProbeResult result = probe.result(packet, context.now());
         context.listeners().notify(l -> l.probeEnded(result));
     }
 

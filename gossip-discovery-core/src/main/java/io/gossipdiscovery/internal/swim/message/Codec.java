@@ -190,6 +190,17 @@ public final class Codec {
         return 0 <= number && number < all.length ? all[number] : unknown;
     }
 
+    /**
+     * Reads or writes a constant by its name, so that a later release can add one at any position.
+     *
+     * @param unknown what to read in place of such a constant
+     */
+    public <T extends Enum<T>> T namedConstant(T value, T unknown) {
+        String name = name(value.name());
+        T[] all = value.getDeclaringClass().getEnumConstants();
+        return Arrays.stream(all).filter(it -> it.name().equals(name)).findAny().orElse(unknown);
+    }
+
     /** Reads or writes a byte array of known length, without a length prefix. */
     public byte[] array(byte[] value, int length) {
         if (!isReading) {

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.internal.swim.runtime;
 
-import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.model.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +8,6 @@ import org.jspecify.annotations.Nullable;
  * The result of one probe.
  *
  * @param replyPath how the reply came, or null if there was none
- * @param evidence why the target is suspected, or null if it replied
  * @param attempts number of attempts, direct or through helpers
  * @param helpers members that pinged the target for this node and got no reply either
  * @param missingHelpers members that were asked to do so, but did not answer this node
@@ -18,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record ProbeResult(
         NodeId target,
         @Nullable ReplyPath replyPath,
-        @Nullable FailureEvidence evidence,
+
         int attempts,
         List<NodeId> helpers,
         List<NodeId> missingHelpers,

@@ -94,7 +94,7 @@ class AgreementTest {
     }
 
     private Agreement agreement(NodeId member) {
-        return history.explain(member.address()).agreement();
+        return history.agreement(member.address());
     }
 
     private int confirmations(NodeId member) {

@@ -48,15 +48,8 @@ class MemberHistoryTest {
     void aDeathIsExplained() {
         history.memberChanged(null, member(SELF, "shop-1", MemberStatus.ALIVE));
         history.memberChanged(null, member(CART, "cart-2", MemberStatus.ALIVE));
-        history.probeEnded(new ProbeResult(
-                STOCK,
-                null,
-                FailureEvidence.FROZEN,
-                3,
-                List.of(CART),
-                List.of(ORDERS),
-                TcpAnswer.ACCEPTED,
-                600_000_000));
+        history.probeEnded(
+                new ProbeResult(STOCK, null, 3, List.of(CART), List.of(ORDERS), TcpAnswer.ACCEPTED, 600_000_000));
         history.localHealthChanged(2);
         history.memberSuspected(new Rumor.Suspect(STOCK, 4, CART, FailureEvidence.FROZEN), 2, 2_000_000_000);
         Instant suspected = now;

@@ -1,6 +1,5 @@
 package io.gossipdiscovery.internal.report.history;
 
-import io.gossipdiscovery.internal.swim.message.FailureEvidence;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult.ReplyPath;
 import io.gossipdiscovery.model.Address;
@@ -41,10 +40,10 @@ final class TestMembers {
     }
 
     static ProbeResult reply(NodeId target, ReplyPath path, int attempts, long millis) {
-        return new ProbeResult(target, path, null, attempts, List.of(), List.of(), null, millis * 1_000_000);
+        return new ProbeResult(target, path, attempts, List.of(), List.of(), null, millis * 1_000_000);
     }
 
     static ProbeResult noReply(NodeId target) {
-        return new ProbeResult(target, null, FailureEvidence.NO_REPLY, 3, List.of(), List.of(), null, 600_000_000);
+        return new ProbeResult(target, null, 3, List.of(), List.of(), null, 600_000_000);
     }
 }

@@ -27,11 +27,7 @@ final class SecurityMapping {
 
         return explained(
                 PREFIX + ".security",
-                () -> NodeConfig.lan()
-                        .security()
-                        .withMode(SecurityMode.valueOf(set.mode().name()))
-                        .withKeys(set.key())
-                        .withKeyFile(keyFile));
+                () -> new SecurityConfig(SecurityMode.valueOf(set.mode().name()), set.key(), keyFile));
     }
 
     /** Reads the keys, so that the application does not start with an invalid one. Only a client may have read-only keys. */

@@ -12,8 +12,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
@@ -40,11 +38,7 @@ public final class LeftoverProperties {
 
     private LeftoverProperties(Environment environment) {
         binder = Binder.get(environment);
-        ConfigurationPropertySources.get(environment).forEach(source -> {
-            if (source instanceof IterableConfigurationPropertySource listed) {
-                listed.forEach(names::add);
-            }
-        });
+        UnboundProperty.sourcesOf(environment).forEach(source -> source.forEach(names::add));
     }
 
     /**

@@ -127,12 +127,6 @@ public final class CallCounts {
         return Math.round(boundMillis(bin) / Math.pow(2, bin == BINS - 1 ? 1 : slowerPart));
     }
 
-    public CallCounts plus(CallCounts other) {
-        double[] sum = values.clone();
-        other.addTo(sum, 1);
-        return new CallCounts(sum);
-    }
-
     void addTo(double[] sum, double weight) {
         for (int i = 0; i < SIZE; i++) {
             sum[i] += weight * values[i];

@@ -116,7 +116,9 @@ public final class ServiceBalancer {
         if (!latest.equals(source)) {
             synchronized (this) {
                 if (!latest.equals(source)) {
-                    updateFallback(catalog);
+                    if (fallback != null) {
+                        fallback.see(catalog.all(service));
+                    }
                     update(candidatesOf(selection), latest);
                 }
             }
@@ -146,12 +148,6 @@ public final class ServiceBalancer {
     private List<Candidate<ServiceInstance>> candidatesOf(Selection selection) {
         return selection.candidates(ServiceInstances.reusing(
                 candidates.stream().map(Candidate::instance).toList()));
-    }
-
-    private void updateFallback(Catalog catalog) {
-        if (fallback != null) {
-            fallback.see(catalog.all(service));
-        }
     }
 
     private void update(List<Candidate<ServiceInstance>> latest, Source from) {
