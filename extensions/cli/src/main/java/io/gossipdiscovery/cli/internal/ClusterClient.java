@@ -38,6 +38,9 @@ public final class ClusterClient {
     /** Maximum number of nodes that are asked at the same time. */
     private static final int THREADS = 32;
 
+    /** The number of nodes that get a question about the whole cluster. Asking all of them would be quadratic. */
+    private static final int SAMPLE_SIZE = 16;
+
     /** The pause before a node is asked again whether the members have answered it. */
     private static final long POLL_MILLIS = 100;
 
@@ -201,12 +204,17 @@ public final class ClusterClient {
         NodeSelections own = NodeSelections.of(List.of(), view.catalog(), Optional.of(service));
         T ofView = summary.apply(own);
         long hash = own.hash();
-        List<Address> listing = view.sample();
+        List<Address> listing = sample(view.live());
         return ask(view.live(), (reader, node) -> {
             NodeSelections answer = reader.request(
                     node, new ReadOnlyRequest.Selections(Optional.of(service), listing.contains(node) ? 0 : hash));
             return answer.catalog().listings().isEmpty() ? ofView : summary.apply(answer);
         });
+    }
+
+    /** Returns the first few nodes. */
+    public static List<Address> sample(Collection<Address> nodes) {
+        return nodes.stream().limit(SAMPLE_SIZE).toList();
     }
 
     /** Asks several nodes at the same time. Leaves out those that do not answer. */

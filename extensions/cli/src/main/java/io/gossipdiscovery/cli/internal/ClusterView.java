@@ -26,7 +26,6 @@ import java.util.function.Predicate;
  * @param catalog the node's own catalog, with the selections that it has computed
  */
 public record ClusterView(Address node, List<Member> members, Catalog catalog) {
-    private static final int SAMPLE_SIZE = 16;
 
     /**
      * Returns the problems of the given kinds that the members and the catalog show by themselves.
@@ -50,11 +49,6 @@ public record ClusterView(Address node, List<Member> members, Catalog catalog) {
                 .filter(member -> member.status().isLive())
                 .map(member -> member.id().address())
                 .toList();
-    }
-
-    /** Returns the first few live members, for questions about the whole cluster. Asking all would be quadratic. */
-    public List<Address> sample() {
-        return live().stream().limit(SAMPLE_SIZE).toList();
     }
 
     /** Returns the members that are alive or suspect, and that have the module for calls. */

@@ -46,7 +46,7 @@ class ManyMembersTest {
         assertThat(cluster.run("debug", "--file", file.toString()).code()).isZero();
         assertThat(file)
                 .content()
-                .contains("== diff " + cluster.address(1))
+                .contains("know the same", "for all nodes that were asked")
                 .contains("== explain " + cluster.address(last), "== node " + cluster.address(last));
     }
 
