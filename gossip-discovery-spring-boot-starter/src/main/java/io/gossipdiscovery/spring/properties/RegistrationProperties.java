@@ -23,8 +23,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param initialStatus Status with which this application starts. With 'out-of-service', it gets no
  *     calls until an operator sets its status to UP. Default is 'up', unless
  *     the 'initial-status' of Eureka or ZooKeeper is OUT_OF_SERVICE.
- * @param statusFile File that is read every second. This application gets calls only while the file
- *     contains UP. Otherwise, it is out of service.
+ * @param statusFile File that is read every second. Any other text than UP takes this
+ *     application out of service. If the file disappears, the last status stays.
  * @since 0.1.0
  */
 @UnstableApi
