@@ -26,7 +26,7 @@ public final class OutageTracker {
     /** Returns whether a service has an instance that may answer a call, such as one that drains or is only suspect. */
     public static boolean isAvailable(Catalog catalog, String service) {
         return Router.isHealthy(catalog.all(service))
-                || ROUTER.select(catalog.all(service)).entries().stream()
+                || ROUTER.selectUncached(catalog.all(service)).entries().stream()
                         .anyMatch(it -> it.state() != InstanceState.UNREACHABLE);
     }
 

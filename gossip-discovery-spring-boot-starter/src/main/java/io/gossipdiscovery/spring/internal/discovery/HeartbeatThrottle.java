@@ -61,8 +61,8 @@ final class HeartbeatThrottle {
                 .anyMatch(old -> latest.all(service).stream().anyMatch(it -> it == old))) {
             return false;
         }
-        List<CatalogEntry> before = router.select(seen.all(service)).entries();
-        List<CatalogEntry> now = router.select(latest.all(service)).entries();
+        List<CatalogEntry> before = router.selectUncached(seen.all(service)).entries();
+        List<CatalogEntry> now = router.selectUncached(latest.all(service)).entries();
         // A watcher skips snapshots while it is busy. Each change of an instance replaces its entry, so an entry
         // that is still the same object shows that the skipped snapshots had an instance too.
         boolean mayHaveMissedGap = latest.version() > seen.version() + 1

@@ -58,7 +58,7 @@ public final class MissingModuleCheck implements SmartInitializingSingleton, Aop
         if (LoadBalancerSwitch.isOn(context.getEnvironment()) && !context.containsBean(CALLS_BEAN)) {
             throw new InvalidGossipPropertyException(
                     LoadBalancerSwitch.PROPERTY,
-                    "is true, but that load balancer is in an optional module",
+                    "is true, but that load balancer is in the optional module gossip-discovery-calls",
                     ADD_MODULE.formatted("calls")
                             + "To use the load balancer of Spring Cloud instead, remove the properties gossip.discovery.load-balancer.*.");
         }
@@ -115,7 +115,7 @@ public final class MissingModuleCheck implements SmartInitializingSingleton, Aop
                     "This application",
                     "has gossip and another registry's discovery client: "
                             + String.join(", ", registries)
-                            + ". Spring Cloud would use only the first list that is not empty, so some instances would get all calls and others none",
+                            + ". Spring Cloud would use only the first list that is not empty, so some instances would get all calls and others none, unless you add gossip-discovery-migration",
                     ADD_MODULE.formatted("migration")
                             + "It merges the lists. If you need only one registry, remove or disable the other client, or set gossip.discovery.enabled to false.");
         }
