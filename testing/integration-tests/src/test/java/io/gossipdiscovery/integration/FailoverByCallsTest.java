@@ -14,6 +14,7 @@ import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.ServiceBalancers;
+import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.net.Socket;
@@ -21,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -106,8 +108,10 @@ class FailoverByCallsTest {
 
     @Test
     void callsThatATimeLimiterCancelsCauseAFailover() {
-        Caller caller = register("WebClient on Reactor");
-        caller.forgetEarlierCalls(); // compared with their answers, these calls are cancelled early
+        // Compared with the answers of other cases, these calls would be cancelled early. Another API version has no
+        // such past.
+        Caller caller = register("WebClient on Reactor", Map.of(CalledService.API_VERSION, "cancelled"));
+        caller.forgetEarlierCalls();
         ConfigurableApplicationContext application = caller.application();
         WebClient client = application.getBean(WebClient.Builder.class).build();
         healthy.neverAnswer();
@@ -189,10 +193,15 @@ class FailoverByCallsTest {
     }
 
     private Caller register(String client) {
+        return register(client, Map.of());
+    }
+
+    private Caller register(String client, Map<String, String> metadata) {
         Caller caller = callers.byName.get(client);
         GossipDiscovery node = caller.application().getBean(GossipNode.class).discovery();
-        List<Instance> both =
-                List.of(instance("a", healthy), instance("b", spare).withStatus(InstanceStatus.DRAINING));
+        List<Instance> both = List.of(
+                instance("a", healthy).withMetadata(metadata),
+                instance("b", spare).withMetadata(metadata).withStatus(InstanceStatus.DRAINING));
         node.replace(both.stream().map(Instance::key).toList(), both);
         until(() -> node.catalog().all(SERVICE).stream()
                 .map(it -> it.instance())

@@ -41,6 +41,9 @@ import org.springframework.web.service.registry.ImportHttpServices;
 class HttpInterfaceTest {
     private static final int CALLS = 20;
 
+    /** An ejected instance gets no trial call within this many calls, however long they take. */
+    private static final int CALLS_BEFORE_TRIAL = 10;
+
     private final Applications applications = new Applications();
     private final Map<String, Set<String>> ports = new HashMap<>();
     private ConfigurableApplicationContext caller;
@@ -82,7 +85,7 @@ class HttpInterfaceTest {
         int failed = 0;
         try {
             awaitListed(balanced, name, 3);
-            for (int i = 0; i < CALLS; i++) {
+            for (int i = 0; i < CALLS_BEFORE_TRIAL; i++) {
                 try {
                     answered.add(port.port());
                 } catch (RuntimeException e) {
