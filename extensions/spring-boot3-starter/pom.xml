@@ -219,7 +219,7 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <workingDirectory>${boot3.original}</workingDirectory>
-                    <forkCount>3</forkCount>
+                    <forkCount>${test.forks}</forkCount>
                     <classpathDependencyExcludes>
                         <exclude>com.google.code.findbugs:jsr305</exclude>
                         <exclude>org.springframework.cloud:spring-cloud-config-client</exclude>

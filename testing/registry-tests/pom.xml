@@ -22,6 +22,12 @@
     </properties>
 
     <dependencies>
+        <!-- Makes each start of an application cheaper. -->
+        <dependency>
+            <groupId>io.gossipdiscovery</groupId>
+            <artifactId>applications</artifactId>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>io.gossipdiscovery</groupId>
             <artifactId>gossip-discovery-spring-boot-starter</artifactId>

@@ -23,6 +23,7 @@ import org.springframework.context.event.EventListener;
 /** An application that uses only some instances of a service. */
 @Tag("slow")
 @Tag("boot3")
+@Tag("boot3-release")
 class InstanceFilterTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

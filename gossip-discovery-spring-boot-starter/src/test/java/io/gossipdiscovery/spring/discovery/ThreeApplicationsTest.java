@@ -41,6 +41,7 @@ class ThreeApplicationsTest {
     @Test
     @Tag("slow")
     @Tag("boot3")
+    @Tag("boot3-release")
     void aStoppedApplicationIsNotCalled() {
         try (Applications applications = new Applications()) {
             List<ConfigurableApplicationContext> all = three(applications);
@@ -60,6 +61,7 @@ class ThreeApplicationsTest {
     @Test
     @Tag("slow")
     @Tag("boot3")
+    @Tag("boot3-release")
     void aCrashedApplicationIsNotCalled() {
         try (Applications applications = new Applications()) {
             List<ConfigurableApplicationContext> all = three(applications);
@@ -78,6 +80,7 @@ class ThreeApplicationsTest {
     @Test
     @Tag("slow")
     @Tag("boot3")
+    @Tag("boot3-release")
     void aRestartedContextIsANewGeneration() {
         try (Applications applications = new Applications()) {
             ConfigurableApplicationContext first = applications.start("again");

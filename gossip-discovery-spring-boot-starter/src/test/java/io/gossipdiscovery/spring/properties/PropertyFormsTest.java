@@ -43,6 +43,7 @@ import org.springframework.context.annotation.Configuration;
  */
 @Tag("slow")
 @Tag("boot3")
+@Tag("boot3-release")
 class PropertyFormsTest {
     private static final String REFUSED = "refused: ";
     private static final String KEY = Base64.getEncoder().encodeToString(new byte[32]);

@@ -19,6 +19,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** An instance stops as soon as its replacement has started. */
 @Tag("slow")
 @Tag("boot3")
+@Tag("boot3-release")
 class RollingRestartTest {
     private static final int RESTARTS = 3;
 

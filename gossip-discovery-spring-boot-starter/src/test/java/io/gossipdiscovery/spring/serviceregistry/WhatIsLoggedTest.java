@@ -25,6 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
 @Tag("boot3")
+@Tag("boot3-release")
 class WhatIsLoggedTest {
     private final Applications applications = new Applications();
 

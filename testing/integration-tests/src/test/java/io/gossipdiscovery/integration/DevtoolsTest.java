@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Spring Boot Devtools restarts an application within its process. Another node watches. */
 @Tag("slow")
 @Tag("integration")
+@Tag("boot3-release")
 class DevtoolsTest {
     private static final int RESTARTS = 3;
 

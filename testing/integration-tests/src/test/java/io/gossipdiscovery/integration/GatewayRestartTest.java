@@ -25,6 +25,7 @@ import org.springframework.context.annotation.Configuration;
  * one is ready.
  */
 @Tag("integration")
+@Tag("boot3-release")
 class GatewayRestartTest {
     private static final List<String> SERVICES =
             List.of(System.getProperty("restart.services", "cart,shop").split(","));

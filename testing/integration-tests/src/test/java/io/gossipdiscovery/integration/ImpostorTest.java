@@ -27,6 +27,7 @@ import org.springframework.context.annotation.Bean;
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("integration")
+@Tag("boot3-release")
 class ImpostorTest {
     static final String HOST = "a.store.shop.internal";
     private static final String RECIPE = "spring.main.sources=" + Recipe.class.getName();

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each client and gateway tells the cluster about a call that found no instance. */
 @Tag("integration")
+@Tag("boot3-release")
 class MissingServiceTest {
     @ParameterizedTest
     @ValueSource(

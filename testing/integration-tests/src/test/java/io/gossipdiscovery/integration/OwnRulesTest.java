@@ -55,6 +55,7 @@ import reactor.core.scheduler.Schedulers;
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("integration")
+@Tag("boot3-release")
 class OwnRulesTest {
     private static final String SPRING = "spring.cloud.loadbalancer.";
     private static final int CALLS = 60;

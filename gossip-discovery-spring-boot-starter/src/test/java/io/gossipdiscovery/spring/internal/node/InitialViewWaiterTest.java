@@ -61,6 +61,7 @@ class InitialViewWaiterTest {
     @Test
     @Tag("slow")
     @Tag("boot3")
+    @Tag("boot3-release")
     void lookUpsWaitForASeedThatAnswersLateWithinTheJoinTimeout(CapturedOutput output) {
         GossipDiscoveryClient client = client(LONG_TIMEOUT);
         FutureTask<List<ServiceInstance>> blocking = new FutureTask<>(() -> client.getInstances("stock"));

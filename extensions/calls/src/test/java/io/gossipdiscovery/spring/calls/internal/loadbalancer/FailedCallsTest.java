@@ -61,6 +61,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** How many calls fail when an instance stops without notice. */
 @Tag("slow")
 @Tag("boot3")
+@Tag("boot3-release")
 class FailedCallsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     /** So few that no trial is due after the first failure, however long they take. */

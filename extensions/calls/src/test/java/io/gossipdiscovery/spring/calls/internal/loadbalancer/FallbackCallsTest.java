@@ -59,6 +59,7 @@ import org.springframework.web.client.RestClient;
  */
 @Tag("slow")
 @Tag("boot3")
+@Tag("boot3-release")
 class FallbackCallsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Applications APPLICATIONS = new Applications(Applications.LOAD_BALANCER);
