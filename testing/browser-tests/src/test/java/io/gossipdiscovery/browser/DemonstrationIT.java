@@ -34,7 +34,9 @@ class DemonstrationIT {
         }
     }
 
+    /** {@link CallsOnThePageIT} checks the page of that module for each change, without further processes. */
     @Test
+    @Tag("release")
     void withTheCallsModuleThePageNamesABadVersion() {
         try (Demonstration demonstration = new Demonstration(true)) {
             browser.open(demonstration.page());

@@ -43,6 +43,7 @@ class SwitchedOffSampleIT {
 
     @ParameterizedTest
     @Tag("release")
+    @Tag("aot")
     @EnabledIfSystemProperty(named = "sample.aot", matches = "true")
     @CsvSource({
         "gossip.discovery.enabled, false, is false",
