@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -113,14 +114,24 @@ class ServiceBenchmark {
     /** Each of these callers has to learn of the fault by itself. */
     private void quietCallers() {
         namespace.addApplication("checkout");
-        namespace.rollOut("checkout", Image.WITH_CALLS);
         namespace.kubectl("scale", "deployment/checkout", "--replicas=" + QUIET_CALLERS);
+        List<Sample> byDefault = quietCalls();
+        namespace.rollOut("checkout", Image.WITH_CALLS);
+        List<Sample> balanced = quietCalls();
+        List<Sample> both = IntStream.range(0, balanced.size())
+                .mapToObj(it -> new Sample(byDefault.get(it).balanced(), balanced.get(it).balanced()))
+                .toList();
+        row("A pod answers 500 on Tomcat, to three quiet callers", both, Calls::failed);
+        namespace.kubectl("delete", "deployment/checkout", "--cascade=foreground");
+    }
+
+    private List<Sample> quietCalls() {
+        namespace.awaitRollout("checkout");
         List<Traffic> quiet = namespace.awaitReady("app=checkout", QUIET_CALLERS).stream()
                 .map(pod -> new Traffic(path -> namespace.get(pod, path), "orders", "orders", 3000))
                 .toList();
         traffic.continueFor(SECONDS);
-        row("A pod answers 500 on Tomcat, to three quiet callers", withFault("status=500", quiet), Calls::failed);
-        namespace.kubectl("delete", "deployment/checkout", "--cascade=foreground");
+        return withFault("status=500", quiet);
     }
 
     private void lostMachine() {
