@@ -33,6 +33,10 @@ public final class RoundRobin {
         isShiftDue = true;
     }
 
+    void cancelShift() {
+        isShiftDue = false;
+    }
+
     private void shift() {
         isShiftDue = false;
         offset = (int) (random.getAsDouble() * Short.MAX_VALUE);

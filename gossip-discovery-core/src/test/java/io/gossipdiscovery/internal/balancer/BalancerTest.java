@@ -207,6 +207,20 @@ class BalancerTest {
         assertThat(share(stock.callFor(3), 1)).isCloseTo(0.5, within(0.001));
     }
 
+    /** The sibling has no room, so the refusing instance keeps its turns. The application may retry each of them. */
+    @Test
+    void aRefusedCallIsNotFollowedByAnotherToTheSameInstance() {
+        stock = new CalledInstances(1, 2);
+        stock.callFor(10);
+        stock.behaviors.put(1, behavior("refused"));
+        stock.behaviors.put(2, stock.ends(Outcome.SUCCESS, ofSeconds(5)));
+        stock.callFor(1);
+
+        List<Integer> called = stock.callFor(3);
+
+        assertThat(called).contains(1).doesNotContainSequence(1, 1);
+    }
+
     @Test
     void aNewProcessAtAnAddressStartsWithoutItsPredecessorsRecord() {
         stock.start(1).end(ConnectionFailure.REFUSED, stock.now);
