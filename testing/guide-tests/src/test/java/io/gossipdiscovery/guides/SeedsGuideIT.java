@@ -173,7 +173,8 @@ class SeedsGuideIT extends GuideWalkthrough {
 
         List<Server> stalled = List.of(
                 start("orders", "10.0.0.10", seeds("10.0.0.8"), typo), start("orders", "10.0.0.11", seeds("10.0.0.7")));
-        stalled.forEach(it -> it.awaitOutput("not ready, because no seed has let it join"));
+        stalled.get(0).awaitOutput(REJECTED);
+        stalled.get(1).awaitOutput("not ready, because no seed has let it join");
         shop.awaitCalls(CALLS_BEYOND_THE_TIMEOUT);
 
         assertThat(stalled.get(0).output()).contains("it has another cluster name");
