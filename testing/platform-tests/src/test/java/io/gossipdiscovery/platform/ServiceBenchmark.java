@@ -119,7 +119,8 @@ class ServiceBenchmark {
         namespace.rollOut("checkout", Image.WITH_CALLS);
         List<Sample> balanced = quietCalls();
         List<Sample> both = IntStream.range(0, balanced.size())
-                .mapToObj(it -> new Sample(byDefault.get(it).balanced(), balanced.get(it).balanced()))
+                .mapToObj(it -> new Sample(
+                        byDefault.get(it).balanced(), balanced.get(it).balanced()))
                 .toList();
         row("A pod answers 500 on Tomcat, to three quiet callers", both, Calls::failed);
         namespace.kubectl("delete", "deployment/checkout", "--cascade=foreground");
