@@ -23,7 +23,7 @@ class SuitesTest {
             Pattern.compile("(?m)^ +@(Test|ParameterizedTest|RandomSeeds|FuzzTest)\\b");
 
     /** The tags that may be added to that of a suite. testing/README.md explains them. */
-    private static final List<String> OTHER_TAGS = List.of("slow", "linux", "boot3", "release");
+    private static final List<String> OTHER_TAGS = List.of("slow", "linux", "boot3", "boot3-release", "aot", "release");
 
     private static List<String> suites;
     private static List<Path> sources;
