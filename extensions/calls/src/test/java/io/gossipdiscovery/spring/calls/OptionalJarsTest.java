@@ -30,17 +30,17 @@ class OptionalJarsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "spring-boot-.*actuator|spring-boot-.*metrics, gossip.connectionCheck, gossip.servletRequestHandler",
+        "spring-boot-.*actuator|spring-boot-.*metrics, gossip.serviceBalancers, gossip.servletRequestHandler",
         "micrometer-(core|jakarta9|registry-prometheus), gossip.servletRequestHandler, gossip.callMeters",
-        "spring-cloud-(starter-)?loadbalancer, gossip.servletRequestHandler, gossip.connectionCheck",
-        "spring-webflux|spring-boot-.*(flux|webclient), gossip.connectionCheck, gossip.webClientFilter",
+        "spring-cloud-(starter-)?loadbalancer, gossip.servletRequestHandler, gossip.serviceBalancers",
+        "spring-webflux|spring-boot-.*(flux|webclient), gossip.serviceBalancers, gossip.webClientFilter",
         "spring-boot-(web-server|tomcat|web|.*webmvc)|tomcat-embed|jakarta.servlet"
                 + "|spring-web(mvc|flux),"
-                + " gossip.connectionCheck, gossip.servletRequestHandler",
+                + " gossip.serviceBalancers, gossip.servletRequestHandler",
         // No HTTP at all, as in an application with only gRPC.
         "spring-boot-(web-server|tomcat|.*(web|http|rest|servlet|reactor).*)|tomcat-embed|jakarta.servlet"
                 + "|spring-web(mvc|flux)?|spring-cloud-(.*feign|gateway|config)|feign|reactor-netty,"
-                + " gossip.connectionCheck, gossip.servletRequestHandler"
+                + " gossip.serviceBalancers, gossip.servletRequestHandler"
     })
     void anApplicationStartsWithoutOptionalLibraries(String jars, String there, String missing) throws Exception {
         List<String> beans = run(jars);
@@ -54,7 +54,7 @@ class OptionalJarsTest {
                 .contains(
                         "gossip.servletRequestHandler",
                         "gossip.callMeters",
-                        "gossip.connectionCheck",
+                        "gossip.serviceBalancers",
                         "gossip.webClientFilter");
     }
 
