@@ -198,11 +198,7 @@ class BalancerTest {
 
     @Test
     void aSiblingWithAQueueTakesOverNoCall() {
-        stock = new CalledInstances(1, 2);
-        stock.callFor(10);
-        stock.behaviors.put(1, behavior("refused"));
-        stock.behaviors.put(2, stock.ends(Outcome.SUCCESS, ofSeconds(5)));
-        stock.callFor(1);
+        refuseBesideAFullSibling();
 
         assertThat(share(stock.callFor(3), 1)).isCloseTo(0.5, within(0.001));
     }
@@ -210,15 +206,19 @@ class BalancerTest {
     /** The sibling has no room, so the refusing instance keeps its turns. The application may retry each of them. */
     @Test
     void aRefusedCallIsNotFollowedByAnotherToTheSameInstance() {
+        refuseBesideAFullSibling();
+
+        List<Integer> called = stock.callFor(3);
+
+        assertThat(called).contains(1).doesNotContainSequence(1, 1);
+    }
+
+    private void refuseBesideAFullSibling() {
         stock = new CalledInstances(1, 2);
         stock.callFor(10);
         stock.behaviors.put(1, behavior("refused"));
         stock.behaviors.put(2, stock.ends(Outcome.SUCCESS, ofSeconds(5)));
         stock.callFor(1);
-
-        List<Integer> called = stock.callFor(3);
-
-        assertThat(called).contains(1).doesNotContainSequence(1, 1);
     }
 
     @Test

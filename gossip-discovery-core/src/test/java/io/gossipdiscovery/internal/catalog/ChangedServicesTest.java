@@ -4,6 +4,7 @@ import static io.gossipdiscovery.internal.swim.TestNode.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -40,6 +41,25 @@ class ChangedServicesTest {
             earlier.forEach(it -> assertThat(differing(latest, it)).isSubsetOf(latest.changedSince(it)));
             earlier.add(latest);
         }
+    }
+
+    /** Otherwise, the cache would hold stopped instances until somebody asks for their service again. */
+    @Test
+    void aChangeDropsTheCachedSelectionOfItsServiceOnly() {
+        List<Instance> instances = List.of(Instance.of("a", "1", "host", 1), Instance.of("b", "1", "host", 2));
+        Member member = new Member(
+                nodeId(1, 1),
+                MemberStatus.ALIVE,
+                1,
+                Optional.of(NodeMetadata.first(Map.of()).next(instances)));
+        CatalogSnapshot before = new CatalogKeeper().update(List.of(member), 0);
+        Selection changed = before.select("a");
+        Selection unchanged = before.select("b");
+
+        before.with(Map.of("a", List.of()));
+
+        assertThat(before.select("a")).isNotSameAs(changed);
+        assertThat(before.select("b")).isSameAs(unchanged);
     }
 
     /** Adds and removes instances anywhere in a member's list, and may change its status. */
