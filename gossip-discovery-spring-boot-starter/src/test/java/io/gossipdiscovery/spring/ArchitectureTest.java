@@ -65,7 +65,7 @@ class ArchitectureTest {
             "InitialViewWaiter StartupJoin ConfigServerLookup GossipReactiveDiscoveryClient", // wait for its cluster
             "GossipDiscoveryClient ApplicationRouting ChangePublisher HeartbeatThrottle", // read its catalog
             "CalledService Balancers BalancerLog CallingNode", // connect it to load balancers
-            "CallReporter ClientExceptions ExceptionOutcome ResponseOutcome", // report calls to it
+            "CallReporter ClientExceptions ResponseOutcome", // report calls to it
             "GossipHealthIndicator GossipMeters AlarmMeters NodeMonitoredInstances", // monitor it
             "ClusterReporter ClusterDescriber ServiceDescriber RoutingDecisions", // answer the endpoint
             "ClusterDescriptor SelfDescriptor ServiceDescriptor ExplanationDescriptor"); // shape its JSON

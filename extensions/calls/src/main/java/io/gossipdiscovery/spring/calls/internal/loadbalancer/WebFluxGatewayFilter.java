@@ -2,7 +2,7 @@ package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.GatewayAttempts.Attempt;
-import io.gossipdiscovery.spring.internal.loadbalancer.ExceptionOutcome;
+import io.gossipdiscovery.spring.internal.loadbalancer.ClientExceptions;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
@@ -34,7 +34,7 @@ public final class WebFluxGatewayFilter implements GlobalFilter, Ordered, AopInf
                 .doOnCancel(() -> end(
                         attempt, upload.isRunning ? Outcome.ABANDONED : IncomingRequest.outcomeOfCancellation(context)))
                 .doOnError(e -> {
-                    if (upload.isRunning && ExceptionOutcome.of(e) == Outcome.TIMEOUT) {
+                    if (upload.isRunning && ClientExceptions.outcomeOf(e) == Outcome.TIMEOUT) {
                         end(attempt, Outcome.ABANDONED);
                     }
                 }));

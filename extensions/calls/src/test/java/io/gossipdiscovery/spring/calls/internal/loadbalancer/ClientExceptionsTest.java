@@ -14,7 +14,6 @@ import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.loadbalancer.ClientExceptions;
-import io.gossipdiscovery.spring.internal.loadbalancer.ExceptionOutcome;
 import io.netty.channel.ConnectTimeoutException;
 import java.io.EOFException;
 import java.io.FileNotFoundException;
@@ -62,18 +61,19 @@ class ClientExceptionsTest {
 
     @Test
     void anExceptionOfTheApplicationIsNoFaultOfTheInstance() {
-        assertThat(ExceptionOutcome.of(new IllegalStateException("the bulkhead is full")))
+        assertThat(ClientExceptions.outcomeOf(new IllegalStateException("the bulkhead is full")))
                 .isEqualTo(Outcome.ABANDONED);
-        assertThat(ExceptionOutcome.of(new ConnectionRequestTimeoutException())).isEqualTo(Outcome.ABANDONED);
-        assertThat(ExceptionOutcome.of(new ResourceAccessException("", new EOFException())))
+        assertThat(ClientExceptions.outcomeOf(new ConnectionRequestTimeoutException()))
+                .isEqualTo(Outcome.ABANDONED);
+        assertThat(ClientExceptions.outcomeOf(new ResourceAccessException("", new EOFException())))
                 .isEqualTo(Outcome.ERROR);
     }
 
     @Test
     void anExceptionWithAStatusCountsAsThatStatus() {
-        assertThat(ExceptionOutcome.of(new HttpClientErrorException(HttpStatus.NOT_FOUND)))
+        assertThat(ClientExceptions.outcomeOf(new HttpClientErrorException(HttpStatus.NOT_FOUND)))
                 .isEqualTo(Outcome.CLIENT_ERROR);
-        assertThat(ExceptionOutcome.of(new HttpServerErrorException(HttpStatus.BAD_GATEWAY)))
+        assertThat(ClientExceptions.outcomeOf(new HttpServerErrorException(HttpStatus.BAD_GATEWAY)))
                 .isEqualTo(Outcome.UNAVAILABLE);
     }
 
@@ -126,7 +126,7 @@ class ClientExceptionsTest {
                         new SocketTimeoutException(),
                         new IOException(new InterruptedException()),
                         new TimeoutException()))
-                .map(ExceptionOutcome::of)
+                .map(ClientExceptions::outcomeOf)
                 .containsOnly(Outcome.TIMEOUT);
     }
 
@@ -135,7 +135,7 @@ class ClientExceptionsTest {
         Throwable aborted = blocking("http://127.0.0.1:8080/port", new ClientAbortException(new EOFException()));
 
         assertThat(ClientExceptions.failureOf(aborted, CALLED, true)).isEmpty();
-        assertThat(ExceptionOutcome.of(aborted)).isEqualTo(Outcome.ABANDONED);
+        assertThat(ClientExceptions.outcomeOf(aborted)).isEqualTo(Outcome.ABANDONED);
     }
 
     /** Gives an exception the stack of a real attempt to connect. */
