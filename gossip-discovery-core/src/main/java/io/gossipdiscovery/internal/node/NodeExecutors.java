@@ -67,21 +67,16 @@ final class NodeExecutors {
 
     NodeExecutors(int port) {
         this.port = port;
-        events = newCallbackThread("subscribers");
+        events = executor("subscribers");
         callbacks = growingPool("callbacks");
         futures = growingPool("futures");
         futures.setRejectedExecutionHandler((task, closed) -> task.run());
         seeds = growingPool("seeds");
-        blockingChecks = executor("gossip-checks-" + port);
+        blockingChecks = executor("checks");
         blockingChecks.setCorePoolSize(BLOCKING_CHECK_THREADS);
 
-        background = executor("gossip-background-" + port);
-        keyFile = executor("gossip-keys-" + port);
-    }
-
-    /** Returns a new executor with one thread. The caller must shut it down. */
-    ExecutorService newCallbackThread(String name) {
-        return executor("gossip-" + name + "-" + port);
+        background = executor("background");
+        keyFile = executor("keys");
     }
 
     /** Runs a shutdown task on its own thread, so that {@link #close} does not interrupt it. */
@@ -143,11 +138,11 @@ final class NodeExecutors {
     }
 
     private ThreadPoolExecutor growingPool(String name) {
-        return DaemonThreads.withoutQueue(
-                task -> new NodeThread(this, task, "gossip-" + name + "-" + port), Integer.MAX_VALUE);
+        return DaemonThreads.withoutQueue(task -> new NodeThread(this, task, name), Integer.MAX_VALUE);
     }
 
-    private ScheduledThreadPoolExecutor executor(String name) {
+    /** Returns a new executor with one thread. The caller must shut it down. */
+    ScheduledThreadPoolExecutor executor(String name) {
         ScheduledThreadPoolExecutor executor = DaemonThreads.scheduler(task -> new NodeThread(this, task, name));
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         return executor;
@@ -157,7 +152,7 @@ final class NodeExecutors {
         private final NodeExecutors owner;
 
         NodeThread(NodeExecutors owner, Runnable task, String name) {
-            super(task, name);
+            super(task, "gossip-" + name + "-" + owner.port);
             this.owner = owner;
             setDaemon(true);
         }

@@ -127,7 +127,7 @@ final class NodeMessaging implements Messaging {
 
     @Override
     public EventQueue newEventQueue(String name) {
-        SubscriberQueue queue = new SubscriberQueue(threads.newCallbackThread(name), this::unregister);
+        SubscriberQueue queue = new SubscriberQueue(threads.executor(name), this::unregister);
         handlers.eventQueues().add(queue);
         return queue;
     }

@@ -3,8 +3,7 @@
  *
  * <p>{@code Node} takes all commands, and {@code NodeDiagnostics} only reads its state. {@code LocalServices} turns
  * the node's instances into records, and {@code CatalogDriver} hands changes and the results of port checks to the
- * catalog in batches. {@code PortChecker} runs the port
- * checks.
+ * catalog in batches.
  */
 @NullMarked
 package io.gossipdiscovery.internal.node;

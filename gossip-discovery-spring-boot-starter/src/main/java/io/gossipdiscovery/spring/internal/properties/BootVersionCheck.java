@@ -1,7 +1,6 @@
 package io.gossipdiscovery.spring.internal.properties;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -67,9 +66,9 @@ final class BootVersionCheck implements ApplicationContextInitializer<Configurab
         Set<String> names = new HashSet<>();
         ClassLoader loader = BootVersionCheck.class.getClassLoader();
         for (URL file : Collections.list(loader.getResources(ARTIFACT_FILE))) {
-            try (InputStream content = new UrlResource(file).getInputStream()) {
-                names.add(new String(content.readAllBytes(), StandardCharsets.UTF_8).strip());
-            }
+            names.add(new UrlResource(file)
+                    .getContentAsString(StandardCharsets.UTF_8)
+                    .strip());
         }
         return names;
     }

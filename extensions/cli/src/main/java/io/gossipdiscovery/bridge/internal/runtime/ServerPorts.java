@@ -53,14 +53,9 @@ public final class ServerPorts {
     }
 
     /** Opens a TCP server port for the given API, and returns the address to which it is bound. */
+    @SuppressWarnings("deprecation") // Netty 4.1 lacks the new name of the option
     public static InetSocketAddress listen(
             Api api, InetSocketAddress address, EventLoop loop, Consumer<Channel> accepted) {
-        return await(api, address, bind(address, loop, accepted));
-    }
-
-    /** Begins to listen by TCP. */
-    @SuppressWarnings("deprecation") // Netty 4.1 lacks the new name of the option
-    private static ChannelFuture bind(InetSocketAddress address, EventLoop loop, Consumer<Channel> accepted) {
         ServerBootstrap server = new ServerBootstrap()
                 .group(loop)
                 .channel(NioServerSocketChannel.class)
@@ -74,7 +69,7 @@ public final class ServerPorts {
                         accepted.accept(channel);
                     }
                 });
-        return server.bind(address);
+        return await(api, address, server.bind(address));
     }
 
     /**
