@@ -24,19 +24,13 @@ import jdk.net.ExtendedSocketOptions;
  *
  * <p>On a machine without a MAC address, Netty logs a warning when it creates the id of the first channel.
  */
-final class Channels {
+record Channels(OpenSockets sockets) {
     /**
      * Allocates unpooled heap buffers. A pool would reserve megabytes, although a node sends only a
      * few packets.
      */
     private static final ByteBufAllocator BUFFERS =
             new PreferHeapByteBufAllocator(new UnpooledByteBufAllocator(false, true));
-
-    private final OpenSockets sockets;
-
-    Channels(OpenSockets sockets) {
-        this.sockets = sockets;
-    }
 
     Channel udp(DatagramChannel socket) {
         return prepare(socket, new NioDatagramChannel(socket));

@@ -13,19 +13,13 @@ import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
 import org.springframework.util.ClassUtils;
 
 /** Adds the port of the running gRPC server to the instance of this application. */
-final class RegisteredGrpcServer implements RegisteredServer, Ordered, AopInfrastructureBean {
+record RegisteredGrpcServer(ApplicationContext context) implements RegisteredServer, Ordered, AopInfrastructureBean {
     /** In Spring gRPC's own starters, which Spring Boot 4.1 replaces, the address includes the port. */
     private static final String ADDRESS = "spring.grpc.server."
             + (String.valueOf(SpringBootVersion.getVersion()).matches("(3|4\\.0)\\..*") ? "host" : "address");
 
     private static final String SERVLET = "io.grpc.servlet.jakarta.GrpcServlet";
     private static final String SERVLET_REGISTRATION = "org.springframework.boot.grpc.server.GrpcServletRegistration";
-
-    private final ApplicationContext context;
-
-    RegisteredGrpcServer(ApplicationContext context) {
-        this.context = context;
-    }
 
     @Override
     public Instance customize(Instance instance) {

@@ -11,12 +11,8 @@ import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCom
  * another registry. The composite beans are modified rather than replaced, because Spring Cloud
  * Gateway derives route ids from their class names.
  */
-final class CompositeClientPostProcessor implements BeanPostProcessor, AopInfrastructureBean {
-    private final ObjectProvider<GossipRegistryMerger> merger;
-
-    CompositeClientPostProcessor(ObjectProvider<GossipRegistryMerger> merger) {
-        this.merger = merger;
-    }
+record CompositeClientPostProcessor(ObjectProvider<GossipRegistryMerger> merger)
+        implements BeanPostProcessor, AopInfrastructureBean {
 
     /**
      * Modifies a composite client before its initialization, because afterwards Spring AOP may have

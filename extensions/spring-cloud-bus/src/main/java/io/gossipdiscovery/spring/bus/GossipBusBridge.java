@@ -20,33 +20,16 @@ import org.springframework.cloud.bus.event.RemoteApplicationEvent;
  *
  * <p>Received events are deserialized only to types that Spring Cloud Bus knows, such as its
  * built-in events and those that {@code RemoteApplicationEventScan} finds.
+ *
+ * @param node the node that sends and receives the events, or null to keep them within this
+ *     application
+ * @param destination the gossip event name under which bus events are published
+ * @param consumer receives all bus events, including those of this application
  */
-final class GossipBusBridge implements BusBridge, AopInfrastructureBean {
+record GossipBusBridge(
+        @Nullable GossipNode node, String destination, BusEventCodec codec, Consumer<RemoteApplicationEvent> consumer)
+        implements BusBridge, AopInfrastructureBean {
     private static final Logger log = LoggerFactory.getLogger(GossipBusBridge.class);
-
-    private final @Nullable GossipNode node;
-    private final String destination;
-    private final BusEventCodec codec;
-    private final Consumer<RemoteApplicationEvent> consumer;
-
-    /**
-     * Creates the adapter that carries Spring Cloud Bus events over gossip.
-     *
-     * @param node the node that sends and receives the events, or null to keep them within this
-     *     application
-     * @param destination the gossip event name under which bus events are published
-     * @param consumer receives all bus events, including those of this application
-     */
-    GossipBusBridge(
-            @Nullable GossipNode node,
-            String destination,
-            BusEventCodec codec,
-            Consumer<RemoteApplicationEvent> consumer) {
-        this.node = node;
-        this.destination = destination;
-        this.codec = codec;
-        this.consumer = consumer;
-    }
 
     @Override
     public void send(RemoteApplicationEvent event) {

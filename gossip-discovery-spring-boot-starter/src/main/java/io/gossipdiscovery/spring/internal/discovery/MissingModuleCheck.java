@@ -25,7 +25,8 @@ import org.springframework.util.ClassUtils;
  * Detects libraries and properties that require one of our optional modules, and reports if that module is
  * missing. It runs before the application registers anywhere, even with lazy initialization.
  */
-public final class MissingModuleCheck implements SmartInitializingSingleton, AopInfrastructureBean {
+public record MissingModuleCheck(ApplicationContext context)
+        implements SmartInitializingSingleton, AopInfrastructureBean {
 
     public static final String ADMIN_LISTENER =
             "de.codecentric.boot.admin.server.cloud.discovery.InstanceDiscoveryListener";
@@ -46,12 +47,6 @@ public final class MissingModuleCheck implements SmartInitializingSingleton, Aop
             "Add the dependency io.gossipdiscovery:gossip-discovery-%s, and do not exclude its auto-configuration. ";
 
     private static final Logger log = LoggerFactory.getLogger(MissingModuleCheck.class);
-
-    private final ApplicationContext context;
-
-    public MissingModuleCheck(ApplicationContext context) {
-        this.context = context;
-    }
 
     @Override
     public void afterSingletonsInstantiated() {

@@ -16,21 +16,14 @@ import org.springframework.context.ApplicationEventPublisher;
  * only the application's own listeners and handlers. They are delivered on the calling thread,
  * without being converted to JSON.
  */
-public final class LocalEvents implements GossipEvents {
+public record LocalEvents(ApplicationEventPublisher listeners, Iterable<QueryHandler<?>> handlers)
+        implements GossipEvents {
 
     /**
      * The node id that {@link #query} reports as the sender of a local handler's reply. It is a
      * placeholder, because no real node is running.
      */
     private static final NodeId SELF = NodeId.of(Address.of("127.0.0.1", 7946), Instant.EPOCH, 1);
-
-    private final ApplicationEventPublisher listeners;
-    private final Iterable<QueryHandler<?>> handlers;
-
-    public LocalEvents(ApplicationEventPublisher listeners, Iterable<QueryHandler<?>> handlers) {
-        this.listeners = listeners;
-        this.handlers = handlers;
-    }
 
     @Override
     public void publish(Object event) {

@@ -23,7 +23,7 @@ import java.util.Optional;
  * <p>Trying every period dates a fault, and keeps earlier healthy calls from diluting its rate. A single bad moment
  * is no problem, because each kill of an instance causes one.
  */
-final class AnomalyDetector {
+record AnomalyDetector(Threshold threshold, CallSeries series, List<BadCallRate> buckets) {
 
     private static final int RECENT_CALLS = 400;
 
@@ -42,16 +42,6 @@ final class AnomalyDetector {
      * application.
      */
     private static final int MEMORY_SECONDS = 120;
-
-    private final Threshold threshold;
-    private final CallSeries series;
-    private final List<BadCallRate> buckets;
-
-    private AnomalyDetector(Threshold threshold, CallSeries series, List<BadCallRate> buckets) {
-        this.threshold = threshold;
-        this.series = series;
-        this.buckets = buckets;
-    }
 
     static Optional<Anomaly> among(MemberGroup<?> group, Metric metric) {
         return in(group.series(), group.scaled(), metric);

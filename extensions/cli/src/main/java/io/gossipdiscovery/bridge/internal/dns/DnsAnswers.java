@@ -106,7 +106,7 @@ public final class DnsAnswers {
         this.context = context;
         this.isReady = isReady;
         completeness = new CatalogCompleteness(context.node());
-        zone = new DnsZone(context.node(), context.config());
+        zone = new DnsZone(context.node(), context.config().datacenter());
         domain = Name.fromConstantString(context.config().domain() + ".");
         soa = new SOARecord(
                 domain, DClass.IN, TTL_SECONDS, name("ns"), name("hostmaster"), 1, 3600, 600, 86_400, TTL_SECONDS);

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bridge.internal.dns;
 
 import io.gossipdiscovery.GossipDiscovery;
-import io.gossipdiscovery.bridge.internal.config.BridgeConfig;
 import io.gossipdiscovery.bridge.internal.consul.ConsulTags;
 import io.gossipdiscovery.model.Instance;
 import java.net.InetAddress;
@@ -23,17 +22,9 @@ import java.util.regex.Pattern;
  *
  * <p>Each name may be followed by the bridge's datacenter.
  */
-final class DnsZone {
+record DnsZone(GossipDiscovery node, String datacenter) {
     private static final Pattern HEX = Pattern.compile("[0-9a-f]{8}|[0-9a-f]{32}");
     private static final Pattern KIND = Pattern.compile("service|addr|_.*");
-
-    private final GossipDiscovery node;
-    private final String datacenter;
-
-    DnsZone(GossipDiscovery node, BridgeConfig config) {
-        this.node = node;
-        datacenter = config.datacenter();
-    }
 
     /** The result of looking up a DNS name. */
     sealed interface Found {}

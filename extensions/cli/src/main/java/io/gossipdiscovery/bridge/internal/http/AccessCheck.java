@@ -10,20 +10,12 @@ import org.jspecify.annotations.Nullable;
  * Decides whether an HTTP request is allowed on one of the bridge's ports, for example by checking
  * its access token.
  */
-public final class AccessCheck {
+public record AccessCheck(@Nullable Tokens tokens, boolean checksHost) {
     /** The check for a port that anyone may use without a token. */
     public static final AccessCheck OPEN = new AccessCheck(null, false);
 
     /** The check for a loopback port that requires no token. */
     public static final AccessCheck THIS_MACHINE = new AccessCheck(null, true);
-
-    private final @Nullable Tokens tokens;
-    private final boolean checksHost;
-
-    private AccessCheck(@Nullable Tokens tokens, boolean checksHost) {
-        this.tokens = tokens;
-        this.checksHost = checksHost;
-    }
 
     public static AccessCheck of(Tokens tokens) {
         return new AccessCheck(tokens, false);

@@ -36,23 +36,13 @@ import reactor.core.publisher.Mono;
  * Replaces the discovery-based supplier at the base of Spring's predefined supplier chains. It updates the
  * {@link ServiceBalancer}, and supplies the preferred instances that are not ejected. Unlike a {@link DiscoveryClient},
  * it can therefore supply the fallback when the registered instances refuse connections. Thread-safe.
+ *
+ * @param update brings the instances of {@code service} up to date, and then emits any value
  */
-final class GossipInstanceSupplier implements ServiceInstanceListSupplier, AopInfrastructureBean {
+record GossipInstanceSupplier(ServiceBalancer service, Mono<?> update)
+        implements ServiceInstanceListSupplier, AopInfrastructureBean {
 
     private static final Logger log = BackgroundLog.getLogger(GossipInstanceSupplier.class);
-
-    private final ServiceBalancer service;
-    private final Mono<?> update;
-
-    /**
-     * Creates the supplier.
-     *
-     * @param update brings the instances of {@code service} up to date, and then emits any value
-     */
-    private GossipInstanceSupplier(ServiceBalancer service, Mono<?> update) {
-        this.service = service;
-        this.update = update;
-    }
 
     /**
      * Returns the supplier for a service's context, or empty if the application has a discovery client of its own, whose
