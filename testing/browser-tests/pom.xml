@@ -18,7 +18,7 @@
     <properties>
         <maven.install.skip>true</maven.install.skip>
         <!-- The tests mostly wait for the page to refresh. -->
-        <forkCount>2</forkCount>
+        <forkCount>3</forkCount>
         <!-- If a tool is missing, the tests print why they are skipped. -->
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
     </properties>

@@ -17,7 +17,7 @@
     <properties>
         <maven.install.skip>true</maven.install.skip>
         <!-- The tests mostly wait for the caches of the other registries. -->
-        <forkCount>2</forkCount>
+        <forkCount>3</forkCount>
         <reuseForks>false</reuseForks>
     </properties>
 

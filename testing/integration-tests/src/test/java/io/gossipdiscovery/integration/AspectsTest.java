@@ -24,7 +24,7 @@ import org.springframework.context.annotation.Import;
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("slow")
 @Tag("integration")
-@Tag("boot3-release")
+@Tag("release")
 class AspectsTest {
     private final Applications applications = new Applications("management.endpoints.web.exposure.include=*");
     private Eureka eureka;

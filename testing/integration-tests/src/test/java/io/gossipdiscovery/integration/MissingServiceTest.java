@@ -25,14 +25,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("integration")
 @Tag("boot3-release")
 class MissingServiceTest {
+    @Test
+    void anotherNodeNamesACalledServiceUntilItJoins() {
+        assertNamedUntilItJoins("spring.cloud.loadbalancer.retry.enabled=true");
+    }
+
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "spring.cloud.loadbalancer.retry.enabled=false",
-                "spring.cloud.loadbalancer.retry.enabled=true",
-                Applications.LOAD_BALANCER
-            })
-    void anotherNodeNamesACalledServiceUntilItJoins(String mode) {
+    @ValueSource(strings = {"spring.cloud.loadbalancer.retry.enabled=false", Applications.LOAD_BALANCER})
+    @Tag("release")
+    void theSameHoldsWithoutRetriesAndWithTheLoadBalancer(String mode) {
+        assertNamedUntilItJoins(mode);
+    }
+
+    private static void assertNamedUntilItJoins(String mode) {
         try (Node observer = Node.start(NodeConfig.local().cluster("test-" + UUID.randomUUID()));
                 Callers callers = new Callers(
                         mode,

@@ -31,6 +31,7 @@ import reactor.util.retry.Retry;
 /** The retries that calling-services.md recommends, and the limits of which it warns. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("integration")
+@Tag("boot3-release")
 class RetryRecipesTest {
 
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);

@@ -53,6 +53,7 @@ import org.springframework.web.servlet.function.ServerResponse;
  */
 @Timeout(value = 55, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("integration")
+@Tag("boot3-release")
 class TimeoutRecipesTest {
 
     private final Applications applications = new Applications();

@@ -19,8 +19,14 @@ class NetworkFaultIT {
     @RegisterExtension
     final TestCluster cluster = new TestCluster();
 
+    @Test
+    void heavyPacketLossKillsNobody() {
+        packetLossKillsNobody(30);
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {10, 20, 30})
+    @ValueSource(ints = {10, 20})
+    @Tag("release")
     void packetLossKillsNobody(int percent) {
         cluster.faults().dropPercent(percent);
         cluster.pauseWithFaults(TIME);

@@ -40,7 +40,7 @@ class ConfigServerTest {
 
     @BeforeEach
     void startServer() {
-        server = new SpringApplicationBuilder(Application.class, HabitsTest.ConfigServer.class)
+        server = new SpringApplicationBuilder(Application.class, Habits.ConfigServer.class)
                 .registerShutdownHook(false)
                 .run(arguments(
                         "configserver",
@@ -117,7 +117,7 @@ class ConfigServerTest {
         String secret = new EncryptorFactory().create("password").encrypt(EncryptionKey.generate());
         Files.writeString(directory.resolve("shop.properties"), "gossip.discovery.security.key={cipher}" + secret);
         try (ConfigurableApplicationContext encrypting = new SpringApplicationBuilder(
-                                Application.class, HabitsTest.ConfigServer.class)
+                                Application.class, Habits.ConfigServer.class)
                         .registerShutdownHook(false)
                         .run(arguments(
                                 "configserver",

@@ -67,6 +67,7 @@ class FromEurekaTest extends Rollouts {
 
     /** Each of the three applications calls the other two. */
     @Test
+    @Tag("release")
     void anApplicationThatCallsAndIsCalledCanKeepEurekaUntilAllOthersHaveBoth() {
         List<String> all = List.of("shop", "orders", "late");
         all.forEach(name -> deployment.start(name, old));

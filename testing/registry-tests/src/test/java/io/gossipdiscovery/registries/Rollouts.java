@@ -143,6 +143,7 @@ abstract class Rollouts {
 
     /** As if an operator used the old registry's own API. */
     @Test
+    @Tag("release")
     @SuppressWarnings("unchecked")
     void aStatusInTheOldRegistryAloneStillCounts() {
         List<ConfigurableApplicationContext> instances = List.of(instance(both), instance(both));

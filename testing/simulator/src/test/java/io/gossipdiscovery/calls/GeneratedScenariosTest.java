@@ -57,10 +57,9 @@ class GeneratedScenariosTest {
         assertThat(results.describe(it -> it.excess() > 20)).isEmpty();
     }
 
-    /**
-     * Runs all its seeds in every build, because each of the five conditions needs enough cases.
-     */
+    /** Always runs all its seeds, because each of the five conditions needs enough cases. */
     @Test
+    @Tag("release")
     void withAmpleRoomTheBalancerKeepsItsGainUnderEachCondition() {
         Map<String, Double> ratios = Results.allSeeds()
                 .limit(COMBINATIONS)

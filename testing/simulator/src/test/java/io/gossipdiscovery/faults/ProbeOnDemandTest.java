@@ -35,7 +35,7 @@ class ProbeOnDemandTest {
     private record Freezes(Duration median, Duration p99, double failedCalls) {}
 
     @ParameterizedTest
-    @CsvSource({"5, 100", "32, 40", "200, 6"})
+    @CsvSource({"5, 100", "32, 40"})
     void aCallerSoonStopsListingAFrozenOrLostInstance(int nodes, int runs) {
         Freezes ours = freeze(nodes, runs * RUNS, true);
         Freezes control = freeze(nodes, runs * RUNS, false);
@@ -43,6 +43,12 @@ class ProbeOnDemandTest {
         System.out.printf("%d nodes: %s, with only random probes: %s%n", nodes, ours, control);
         assertThat(ours.p99).isLessThanOrEqualTo(NOTICED);
         assertThat(ours.failedCalls).isLessThanOrEqualTo(0.8 * control.failedCalls);
+    }
+
+    @Test
+    @Tag("release")
+    void theSameHoldsAmongTwoHundredNodes() {
+        aCallerSoonStopsListingAFrozenOrLostInstance(200, 6);
     }
 
     private static Freezes freeze(int nodes, int runs, boolean reportsCalls) {

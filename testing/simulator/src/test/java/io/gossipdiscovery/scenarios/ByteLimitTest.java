@@ -36,6 +36,7 @@ class ByteLimitTest {
         Scenario.assertNoFalseDeaths(cluster);
     }
 
+    @Tag("release")
     @RandomSeeds(2)
     void aCrashIsNoticedInTimeDuringManyChanges(long seed) {
         long unlimited = crashDuringChanges(Integer.MAX_VALUE, seed);

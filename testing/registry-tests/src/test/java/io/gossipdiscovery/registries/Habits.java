@@ -28,12 +28,9 @@ import java.util.function.Predicate;
 import org.apache.catalina.startup.Tomcat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.WebApplicationType;
@@ -62,10 +59,7 @@ import org.springframework.web.reactive.function.client.WebClient;
  * The same applications run with a real Eureka server and with gossip. They use only the API of
  * Spring Cloud. Where a test names a registry, the two differ on purpose, and switch.md says so.
  */
-@ParameterizedClass
-@EnumSource(names = {"EUREKA", "GOSSIP"})
-@Tag("registry")
-class HabitsTest {
+abstract class Habits {
     private static final Servers SERVERS = new Servers();
 
     /**
@@ -81,7 +75,7 @@ class HabitsTest {
     @TempDir
     Path folder;
 
-    HabitsTest(Registry registry) {
+    Habits(Registry registry) {
         this.registry = registry;
         stock = STOCK.computeIfAbsent(registry, it -> builder().run(SERVERS.arguments("stock", Set.of(it))));
         awaitListed("stock", instance -> true);
