@@ -2,7 +2,6 @@ package io.gossipdiscovery.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.applications.Applications;
 import io.gossipdiscovery.applications.CommandLine;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -109,7 +108,7 @@ class StartupErrorsTest {
                 "gossip.discovery.enabled=true",
                 "spring.main.banner-mode=off",
                 "logging.level.root=error");
-        SpringApplication application = new SpringApplication(Applications.WebApplication.class);
+        SpringApplication application = new SpringApplication(SmallApplication.class);
         application.setRegisterShutdownHook(false);
         try {
             application.run(arguments.and(settings).toArray()).close();

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.actuator;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -32,8 +33,8 @@ class SecretMetadataTest {
                     "gossip.discovery.metadata.token=hunter2",
                     "management.endpoints.web.exposure.include=*",
                     "management.endpoint.health.show-details=always");
-            ConfigurableApplicationContext client =
-                    applications.start("client", "gossip.discovery.security.mode=none", "gossip.discovery.mode=client");
+            ConfigurableApplicationContext client = applications.start(
+                    "client", small(), "gossip.discovery.security.mode=none", "gossip.discovery.mode=client");
             GossipDiscovery node = shop.getBean(GossipNode.class).discovery();
             GossipConfig config = GossipConfig.builder()
                     .cluster(shop.getEnvironment().getRequiredProperty("gossip.discovery.cluster"))

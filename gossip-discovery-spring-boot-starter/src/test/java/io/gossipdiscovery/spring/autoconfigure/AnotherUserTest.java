@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
+import static io.gossipdiscovery.spring.SmallApplication.smallCaller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,11 +30,14 @@ class AnotherUserTest {
         "client, security.mode=none"
     })
     void anotherUsersInstanceHoldsUpNoStartAndGetsNoCall(String mode, String strangersSecurity) {
-        ConfigurableApplicationContext stranger = applications.start("orders", "gossip.discovery." + strangersSecurity);
-        ConfigurableApplicationContext own = applications.start("orders", "gossip.discovery.join.start-alone=true");
+        ConfigurableApplicationContext stranger =
+                applications.start("orders", small(), "gossip.discovery." + strangersSecurity);
+        ConfigurableApplicationContext own =
+                applications.start("orders", small(), "gossip.discovery.join.start-alone=true");
 
         ConfigurableApplicationContext shop = applications.start(
                 "shop",
+                smallCaller(),
                 "gossip.discovery.mode=" + mode,
                 "gossip.discovery.seeds=" + address(stranger) + "," + address(own));
 

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
+import static io.gossipdiscovery.spring.SmallApplication.smallCaller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -50,11 +52,12 @@ class ClientModeTest {
 
     @Test
     void aClientCallsFiltersAndFollowsTheInstancesWithoutBeingAMember() {
-        ConfigurableApplicationContext seed = applications.start("orders");
-        applications.start("orders", "gossip.discovery.metadata.canary=true");
+        ConfigurableApplicationContext seed = applications.start("orders", small());
+        applications.start("orders", small(), "gossip.discovery.metadata.canary=true");
 
-        ConfigurableApplicationContext shop =
-                startClient(Listener.class, "management.endpoints.web.exposure.include=*");
+        ConfigurableApplicationContext shop = startClient(
+                new Class<?>[] {Applications.WebApplication.class, Listener.class},
+                "management.endpoints.web.exposure.include=*");
 
         assertThat(Stream.generate(() -> Applications.call(shop, "orders")).limit(4))
                 .containsOnly(Applications.port(seed));
@@ -68,17 +71,17 @@ class ClientModeTest {
                         .value())
                 .isEqualTo(1);
 
-        applications.start("stock").close();
-        applications.start("billing");
+        applications.start("stock", small()).close();
+        applications.start("billing", small());
         await().atMost(LIMIT).until(() -> shop.getBean(Listener.class).changed.contains("billing"));
         await().atMost(LIMIT).until(() -> services(shop).equals(List.of("billing", "orders")));
     }
 
     @Test
     void aClientMeasuresTheOutageOfAServiceThatItCalls() {
-        applications.start("gateway");
-        ConfigurableApplicationContext orders = applications.start("orders");
-        ConfigurableApplicationContext shop = startClient(Listener.class);
+        applications.start("gateway", small());
+        ConfigurableApplicationContext orders = applications.start("orders", small());
+        ConfigurableApplicationContext shop = startClient(smallCaller(Listener.class));
         Applications.call(shop, "orders");
 
         orders.close();
@@ -95,10 +98,11 @@ class ClientModeTest {
     @Test
     void theListOutlivesTheOnlySeedAndItsReplacementThatHasNotJoined(@TempDir Path directory, CapturedOutput output)
             throws Exception {
-        ConfigurableApplicationContext seed = applications.start("gateway");
-        int orders = Applications.port(applications.start("orders"));
+        ConfigurableApplicationContext seed = applications.start("gateway", small());
+        int orders = Applications.port(applications.start("orders", small()));
         Path seeds = Files.writeString(directory.resolve("seeds"), addressOf(seed));
-        ConfigurableApplicationContext shop = startClient(Listener.class, "gossip.discovery.seeds=file:" + seeds);
+        ConfigurableApplicationContext shop =
+                startClient(smallCaller(Listener.class), "gossip.discovery.seeds=file:" + seeds);
 
         seed.close();
         await().atMost(LIMIT).until(() -> output.getAll().contains("keeps its last list"));
@@ -108,12 +112,13 @@ class ClientModeTest {
                         .gauge()
                         .value())
                 .isGreaterThanOrEqualTo(5);
-        ConfigurableApplicationContext alone = applications.start("gateway", "gossip.discovery.seeds=");
+        ConfigurableApplicationContext alone = applications.start("gateway", small(), "gossip.discovery.seeds=");
         Files.writeString(seeds, addressOf(alone));
         await().atMost(LIMIT).until(() -> health(shop).contains("has not joined the known members"));
         assertThat(Applications.call(shop, "orders")).isEqualTo(orders);
 
-        String joined = addressOf(applications.start("stock", "gossip.discovery.seeds=" + nodeOf(shop, "orders")));
+        String joined =
+                addressOf(applications.start("stock", small(), "gossip.discovery.seeds=" + nodeOf(shop, "orders")));
         Files.writeString(seeds, addressOf(alone) + "\n" + joined);
 
         await().atMost(LIMIT).until(() -> output.getAll().contains("current now. It comes from the seed " + joined));
@@ -124,11 +129,15 @@ class ClientModeTest {
     @Test
     void aClientWithAWrongKeyIsNotReadyUntilItsKeyFileIsCorrected(@TempDir Path directory, CapturedOutput output)
             throws Exception {
-        applications.start("orders");
+        applications.start("orders", small());
         Path key = Files.writeString(directory.resolve("key"), EncryptionKey.readOnlyText("B".repeat(42) + "A="));
         CompletableFuture<ConfigurableApplicationContext> shop = CompletableFuture.supplyAsync(
                 () -> applications.start(
-                        "shop", CLIENT, "gossip.discovery.security.key=", "gossip.discovery.security.key-file=" + key),
+                        "shop",
+                        small(),
+                        CLIENT,
+                        "gossip.discovery.security.key=",
+                        "gossip.discovery.security.key-file=" + key),
                 task -> new Thread(task).start());
 
         await().atMost(LIMIT).until(() -> output.getAll().contains("not ready, because a seed rejects it"));
@@ -145,10 +154,10 @@ class ClientModeTest {
         "seeds=file:missing.txt, missing.txt"
     })
     void aWrongSettingIsNamedInTheLogAndInHealth(String setting, String reason, CapturedOutput output) {
-        applications.start("orders");
+        applications.start("orders", small());
 
         ConfigurableApplicationContext shop =
-                startClient(Listener.class, "gossip.discovery.join.timeout=0s", "gossip.discovery." + setting);
+                startClient(small(Listener.class), "gossip.discovery.join.timeout=0s", "gossip.discovery." + setting);
 
         await().atMost(LIMIT)
                 .until(() -> health(shop).contains(reason) && output.getAll().contains(reason));
@@ -160,10 +169,15 @@ class ClientModeTest {
         String noKey = "gossip.discovery.security.key=";
         Path seeds = Files.writeString(directory.resolve("seeds"), "192.0.2.1:7946");
 
-        assertThatThrownBy(() -> applications.start("shop", CLIENT, noKey, "gossip.discovery.seeds=192.0.2.1"))
+        assertThatThrownBy(() -> applications.start("shop", small(), CLIENT, noKey, "gossip.discovery.seeds=192.0.2.1"))
                 .hasStackTraceContaining("a seed is on another machine");
         ConfigurableApplicationContext shop = applications.start(
-                "shop", CLIENT, noKey, "gossip.discovery.seeds=file:" + seeds, "gossip.discovery.join.timeout=0s");
+                "shop",
+                small(),
+                CLIENT,
+                noKey,
+                "gossip.discovery.seeds=file:" + seeds,
+                "gossip.discovery.join.timeout=0s");
 
         await().atMost(LIMIT).until(() -> health(shop).contains("security.key must be set"));
     }
@@ -176,34 +190,34 @@ class ClientModeTest {
         "mode=member, gossip.discovery.mode=client"
     })
     void settingsThatCannotWorkStopTheStart(String setting, String fix, CapturedOutput output) {
-        assertThatThrownBy(() -> startClient(Listener.class, "gossip.discovery." + setting));
+        assertThatThrownBy(() -> startClient(small(Listener.class), "gossip.discovery." + setting));
 
         assertThat(output).containsSubsequence("APPLICATION FAILED TO START", "Action:", fix);
     }
 
     @Test
     void anApplicationThatPublishesEventsDoesNotStart(CapturedOutput output) {
-        assertThatThrownBy(() -> startClient(Publisher.class));
+        assertThatThrownBy(() -> startClient(small(Publisher.class)));
 
         assertThat(output).containsSubsequence("APPLICATION FAILED TO START", "injects GossipEvents", "mode to member");
     }
 
     @Test
     void aClientFollowsTheSeedAgainAfterItsContextHasRestarted() {
-        applications.start("orders");
-        ConfigurableApplicationContext shop = startClient(Listener.class);
+        applications.start("orders", small());
+        ConfigurableApplicationContext shop = startClient(small(Listener.class));
 
         shop.stop();
-        applications.start("stock");
+        applications.start("stock", small());
         shop.start();
 
         await().atMost(LIMIT).until(() -> shop.getBean(Listener.class).changed.contains("stock"));
     }
 
-    private ConfigurableApplicationContext startClient(Class<?> source, String... properties) {
+    private ConfigurableApplicationContext startClient(Class<?>[] sources, String... properties) {
         return applications.start(
                 "shop",
-                new Class<?>[] {Applications.WebApplication.class, source},
+                sources,
                 Stream.concat(Stream.of(CLIENT, READ_ONLY_KEY), Stream.of(properties))
                         .toArray(String[]::new));
     }

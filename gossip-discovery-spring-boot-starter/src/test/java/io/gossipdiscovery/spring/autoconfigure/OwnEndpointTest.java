@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
+import static io.gossipdiscovery.spring.SmallApplication.smallWithEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.applications.Applications;
@@ -20,11 +22,9 @@ class OwnEndpointTest {
     @ParameterizedTest
     @ValueSource(strings = {"member", "client"})
     void aBeanOfTheSameNameReplacesTheEndpoint(String mode) {
-        applications.start("orders");
-        int port = Applications.port(applications.start(
-                "shop",
-                new Class<?>[] {Applications.WebApplication.class, Beans.class},
-                "gossip.discovery.mode=" + mode));
+        applications.start("orders", small());
+        int port = Applications.port(
+                applications.start("shop", smallWithEndpoints(Beans.class), "gossip.discovery.mode=" + mode));
 
         assertThat(RestClient.create()
                         .get()

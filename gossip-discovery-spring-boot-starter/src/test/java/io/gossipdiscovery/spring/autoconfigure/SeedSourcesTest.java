@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -40,10 +41,10 @@ class SeedSourcesTest {
 
     @Test
     void beansAddSeedsAndOneFailureDoesNotHideOthers(CapturedOutput output) {
-        NodeLifecycle one = node(applications.start("one"));
+        NodeLifecycle one = node(applications.start("one", small()));
         ConfigurableApplicationContext context = applications.start(
                 "two",
-                new Class<?>[] {Applications.WebApplication.class, TwoSources.class},
+                small(TwoSources.class),
                 "gossip.discovery.seeds=",
                 "management.endpoints.web.exposure.include=gossip");
         NodeLifecycle two = node(context);

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.discovery;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossipdiscovery.applications.Applications;
@@ -17,7 +18,8 @@ class DroppedInstanceTest {
     })
     void anApplicationThatAllOthersWouldIgnoreDoesNotStart(String property, String message) {
         try (Applications applications = new Applications()) {
-            assertThatThrownBy(() -> applications.start("stock", "gossip.discovery." + property + "=169.254.169.254"))
+            assertThatThrownBy(() ->
+                            applications.start("stock", small(), "gossip.discovery." + property + "=169.254.169.254"))
                     .hasStackTraceContaining("would be ignored by all other nodes: " + message);
         }
     }

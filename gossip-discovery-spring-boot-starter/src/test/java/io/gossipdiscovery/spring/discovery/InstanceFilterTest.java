@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.discovery;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -36,8 +37,9 @@ class InstanceFilterTest {
 
     @Test
     void clientsLoadBalancerAndEventsUseTheFilter() {
-        applications.start("stock", "gossip.discovery.instance-id=plain");
-        applications.start("stock", "gossip.discovery.instance-id=gold", "gossip.discovery.metadata.tier=gold");
+        applications.start("stock", small(), "gossip.discovery.instance-id=plain");
+        applications.start(
+                "stock", small(), "gossip.discovery.instance-id=gold", "gossip.discovery.metadata.tier=gold");
         ConfigurableApplicationContext shop =
                 applications.start("shop", new Class<?>[] {Applications.WebApplication.class, Gold.class});
         GossipNode node = shop.getBean(GossipNode.class);

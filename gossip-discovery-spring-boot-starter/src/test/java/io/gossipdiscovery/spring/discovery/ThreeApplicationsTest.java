@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.discovery;
 
+import static io.gossipdiscovery.spring.SmallApplication.smallCaller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.ServiceInstance;
@@ -26,7 +28,7 @@ class ThreeApplicationsTest {
     @Test
     void threeApplicationsFindAndCallEachOther() {
         try (Applications applications = new Applications()) {
-            List<ConfigurableApplicationContext> all = three(applications);
+            List<ConfigurableApplicationContext> all = three(applications, Applications.WebApplication.class);
             awaitPorts(all, all);
             for (ConfigurableApplicationContext one : all) {
                 awaitCalls(one, all);
@@ -44,7 +46,7 @@ class ThreeApplicationsTest {
     @Tag("boot3-release")
     void aStoppedApplicationIsNotCalled() {
         try (Applications applications = new Applications()) {
-            List<ConfigurableApplicationContext> all = three(applications);
+            List<ConfigurableApplicationContext> all = three(applications, smallCaller());
             awaitPorts(all, all);
             List<ConfigurableApplicationContext> rest = all.subList(0, 2);
             awaitCalls(all.get(0), all);
@@ -64,7 +66,7 @@ class ThreeApplicationsTest {
     @Tag("boot3-release")
     void aCrashedApplicationIsNotCalled() {
         try (Applications applications = new Applications()) {
-            List<ConfigurableApplicationContext> all = three(applications);
+            List<ConfigurableApplicationContext> all = three(applications, smallCaller());
             awaitPorts(all, all);
             List<ConfigurableApplicationContext> rest = all.subList(0, 2);
             awaitCalls(all.get(0), all);
@@ -83,8 +85,8 @@ class ThreeApplicationsTest {
     @Tag("boot3-release")
     void aRestartedContextIsANewGeneration() {
         try (Applications applications = new Applications()) {
-            ConfigurableApplicationContext first = applications.start("again");
-            ConfigurableApplicationContext second = applications.start("again");
+            ConfigurableApplicationContext first = applications.start("again", smallCaller());
+            ConfigurableApplicationContext second = applications.start("again", smallCaller());
             List<ConfigurableApplicationContext> both = List.of(first, second);
             awaitPorts(both, both);
             String id = second.getBean(Registration.class).getInstanceId();
@@ -101,8 +103,10 @@ class ThreeApplicationsTest {
         }
     }
 
-    private static List<ConfigurableApplicationContext> three(Applications applications) {
-        return List.of(applications.start("three"), applications.start("three"), applications.start("three"));
+    private static List<ConfigurableApplicationContext> three(Applications applications, Class<?>... sources) {
+        return Stream.generate(() -> applications.start("three", sources))
+                .limit(3)
+                .toList();
     }
 
     /** Waits, because a node that replies late gets no calls for a moment. No call may fail. */

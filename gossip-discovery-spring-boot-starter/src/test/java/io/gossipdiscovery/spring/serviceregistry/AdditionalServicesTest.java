@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.serviceregistry;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -70,8 +71,7 @@ class AdditionalServicesTest {
 
     @Test
     void aStartingApplicationIsVisibleButNotCalled() {
-        ConfigurableApplicationContext shop =
-                applications.start("shop", new Class<?>[] {Applications.WebApplication.class, Slow.class});
+        ConfigurableApplicationContext shop = applications.start("shop", small(Slow.class));
 
         awaitInstance("shop", InstanceStatus.UP);
         assertThat(shop.getBean(SlowRunner.class).seen).containsExactly(InstanceStatus.STARTING);
@@ -128,7 +128,7 @@ class AdditionalServicesTest {
     }
 
     private ConfigurableApplicationContext start(String name, String... properties) {
-        return applications.start(name, new Class<?>[] {Applications.WebApplication.class, Extras.class}, properties);
+        return applications.start(name, small(Extras.class), properties);
     }
 
     /** Waits until the caller sees the service's only instance with that status. */

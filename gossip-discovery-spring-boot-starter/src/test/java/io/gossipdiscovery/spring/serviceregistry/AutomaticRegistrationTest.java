@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.serviceregistry;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -74,7 +75,7 @@ class AutomaticRegistrationTest {
 
     @Test
     void theStatusFollowsReadiness() {
-        ConfigurableApplicationContext context = start();
+        ConfigurableApplicationContext context = startSmall();
         awaitStatus(context, InstanceStatus.UP);
 
         AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
@@ -91,9 +92,9 @@ class AutomaticRegistrationTest {
 
     @Test
     void callersKnowAnApplicationAsSoonAsItIsReady() {
-        ConfigurableApplicationContext caller = start("gossip.discovery.registration.enabled=false");
+        ConfigurableApplicationContext caller = startSmall("gossip.discovery.registration.enabled=false");
 
-        start("gossip.discovery.join.timeout=30s");
+        startSmall("gossip.discovery.join.timeout=30s");
 
         assertThat(caller.getBean(GossipNode.class).discovery().select("shop").entries())
                 .hasSize(1);
@@ -101,7 +102,7 @@ class AutomaticRegistrationTest {
 
     @Test
     void readinessDoesNotRegisterAgain() {
-        ConfigurableApplicationContext context = start();
+        ConfigurableApplicationContext context = startSmall();
         GossipServiceRegistry registry = context.getBean(GossipServiceRegistry.class);
         GossipRegistration registration = context.getBean(GossipRegistration.class);
         registry.deregister(registration);
@@ -116,7 +117,7 @@ class AutomaticRegistrationTest {
 
     @Test
     void afterRegisteringAgainTheStatusFollowsReadiness() {
-        ConfigurableApplicationContext context = start();
+        ConfigurableApplicationContext context = startSmall();
         GossipServiceRegistry registry = context.getBean(GossipServiceRegistry.class);
         GossipRegistration registration = context.getBean(GossipRegistration.class);
         registry.deregister(registration);
@@ -179,7 +180,7 @@ class AutomaticRegistrationTest {
         for (String off : List.of(
                 "gossip.discovery.registration.enabled=false",
                 "spring.cloud.service-registry.auto-registration.enabled=false")) {
-            ConfigurableApplicationContext context = start(off);
+            ConfigurableApplicationContext context = startSmall(off);
 
             assertThat(context.getBeansOfType(Registration.class)).hasSize(off.startsWith("gossip") ? 1 : 0);
             assertThat(context.getBeanProvider(AutoServiceRegistration.class).getIfAvailable())
@@ -194,8 +195,7 @@ class AutomaticRegistrationTest {
 
     @Test
     void enableDiscoveryClientCanDisableRegistration() {
-        ConfigurableApplicationContext context =
-                applications.start("shop", new Class<?>[] {Applications.WebApplication.class, NotMe.class});
+        ConfigurableApplicationContext context = applications.start("shop", small(NotMe.class));
 
         assertThat(context.getBeanProvider(Registration.class).getIfAvailable()).isNull();
         assertThat(context.getBean(GossipNode.class).discovery().registered()).isEmpty();
@@ -203,7 +203,7 @@ class AutomaticRegistrationTest {
 
     @Test
     void callersStopCallingBeforeTheWebServerStops() {
-        ConfigurableApplicationContext caller = start("gossip.discovery.registration.enabled=false");
+        ConfigurableApplicationContext caller = startSmall("gossip.discovery.registration.enabled=false");
         ConfigurableApplicationContext context = start("gossip.discovery.shutdown.drain=2s");
         awaitStatus(caller, InstanceStatus.UP);
 
@@ -222,6 +222,10 @@ class AutomaticRegistrationTest {
 
     private ConfigurableApplicationContext start(String... properties) {
         return applications.start("shop", new Class<?>[] {Applications.WebApplication.class, Extras.class}, properties);
+    }
+
+    private ConfigurableApplicationContext startSmall(String... properties) {
+        return applications.start("shop", small(Extras.class), properties);
     }
 
     private static WebServerApplicationContext management(ConfigurableApplicationContext context) {

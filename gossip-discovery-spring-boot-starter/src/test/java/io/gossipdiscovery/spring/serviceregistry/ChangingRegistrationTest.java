@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.serviceregistry;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -49,7 +50,7 @@ class ChangingRegistrationTest {
 
     @Test
     void eachChangeOfTheMapIsAnnounced() {
-        ConfigurableApplicationContext shop = applications.start("shop", "spring.application.version=");
+        ConfigurableApplicationContext shop = applications.start("shop", small(), "spring.application.version=");
         Map<String, String> metadata = shop.getBean(GossipRegistration.class).getMetadata();
 
         metadata.putAll(Map.of("a", "1", "b", "2", "c", "3"));
@@ -65,8 +66,7 @@ class ChangingRegistrationTest {
 
     @Test
     void copiesThatARunnerRegistersAreListedAndOneWithTheSameIdFollowsTheApplication() {
-        ConfigurableApplicationContext shop =
-                applications.start("shop", new Class<?>[] {Applications.WebApplication.class, Copier.class});
+        ConfigurableApplicationContext shop = applications.start("shop", small(Copier.class));
         GossipDiscovery node = shop.getBean(GossipNode.class).discovery();
 
         assertThat(shop.getBean(Copier.class).statuses).containsExactly("STARTING", "STARTING");
@@ -108,7 +108,7 @@ class ChangingRegistrationTest {
 
     @Test
     void aChangeThatIsTooLargeHasNoEffect() {
-        ConfigurableApplicationContext shop = applications.start("shop");
+        ConfigurableApplicationContext shop = applications.start("shop", small());
         Map<String, String> metadata = shop.getBean(GossipRegistration.class).getMetadata();
 
         assertThatIllegalArgumentException().isThrownBy(() -> {
@@ -155,7 +155,7 @@ class ChangingRegistrationTest {
     @Test
     void aRefreshDoesNotPublishAKeyAsMetadata(CapturedOutput output) {
         String key = "k".repeat(43) + "=";
-        ConfigurableApplicationContext shop = applications.start("shop");
+        ConfigurableApplicationContext shop = applications.start("shop", small());
         Instance before = registered(shop);
 
         change(shop, "gossip.discovery.metadata.security.key", key);
@@ -166,7 +166,7 @@ class ChangingRegistrationTest {
 
     @Test
     void aRefreshChangesNeitherNameNorIdNorAddress(CapturedOutput output) {
-        ConfigurableApplicationContext shop = applications.start("shop");
+        ConfigurableApplicationContext shop = applications.start("shop", small());
         Instance before = registered(shop);
 
         Map.of(
@@ -184,7 +184,7 @@ class ChangingRegistrationTest {
 
     @Test
     void aRefreshDoesNotListADeregisteredInstanceAgain() {
-        ConfigurableApplicationContext shop = applications.start("shop");
+        ConfigurableApplicationContext shop = applications.start("shop", small());
         GossipServiceRegistry registry = shop.getBean(GossipServiceRegistry.class);
         GossipRegistration registration = shop.getBean(GossipRegistration.class);
         registry.deregister(registration);
@@ -200,7 +200,11 @@ class ChangingRegistrationTest {
     void aRefreshChangesOnlyTheMetadataOfAnAdditionalService(CapturedOutput output) {
         String service = "gossip.discovery.services[0].";
         ConfigurableApplicationContext shop = applications.start(
-                "shop", "spring.main.web-application-type=none", service + "name=reports", service + "port=9090");
+                "shop",
+                small(),
+                "spring.main.web-application-type=none",
+                service + "name=reports",
+                service + "port=9090");
         Instance before = registered(shop);
 
         TestPropertyValues.of(
@@ -269,7 +273,7 @@ class ChangingRegistrationTest {
     @Test
     @NeedsSeveralAddresses
     void aContextThatStartsAgainRegistersItsNewAddressAndAnotherId() {
-        ConfigurableApplicationContext shop = applications.start("shop");
+        ConfigurableApplicationContext shop = applications.start("shop", small());
         Instance before = registered(shop);
 
         shop.stop();

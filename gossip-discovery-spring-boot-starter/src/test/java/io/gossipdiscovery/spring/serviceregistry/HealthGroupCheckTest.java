@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.serviceregistry;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
+import static io.gossipdiscovery.spring.SmallApplication.smallWithEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -67,7 +69,7 @@ class HealthGroupCheckTest {
     void byDefaultAnInstanceIsUpOnlyIfItsReadinessProbePasses(String health, String mapping, boolean isReady) {
         ConfigurableApplicationContext context = applications.start(
                 "shop",
-                new Class<?>[] {Applications.WebApplication.class, Checks.class},
+                smallWithEndpoints(Checks.class),
                 "test.health=" + health,
                 "management.endpoint.health.probes.enabled=true",
                 "management.endpoint.health.group.readiness.include=readinessState,database",
@@ -103,7 +105,7 @@ class HealthGroupCheckTest {
     void anUnhealthyInstanceIsNeverUpDuringStartup() {
         Set<InstanceStatus> seen = ConcurrentHashMap.newKeySet();
         applications
-                .start("caller")
+                .start("caller", small())
                 .getBean(GossipNode.class)
                 .discovery()
                 .watch(catalog -> seen.addAll(statuses(catalog)));
@@ -143,7 +145,7 @@ class HealthGroupCheckTest {
     private ConfigurableApplicationContext start(String... properties) {
         return applications.start(
                 "shop",
-                new Class<?>[] {Applications.WebApplication.class, Checks.class},
+                small(Checks.class),
                 Stream.concat(
                                 Stream.of(
                                         "management.endpoint.health.group.callers.include=database",

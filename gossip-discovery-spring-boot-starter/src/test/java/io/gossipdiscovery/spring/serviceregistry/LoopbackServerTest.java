@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.serviceregistry;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -50,7 +51,7 @@ class LoopbackServerTest {
 
     private List<Instance> registered(String... properties) {
         return applications
-                .start("shop", properties)
+                .start("shop", small(), properties)
                 .getBean(GossipNode.class)
                 .discovery()
                 .registered();

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.serviceregistry;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -55,6 +56,7 @@ class OutOfServiceTest {
     void settingTheStatusToUpAppliesToAllServicesOfTheApplication(String setting) {
         ConfigurableApplicationContext shop = applications.start(
                 "shop",
+                small(),
                 setting,
                 "gossip.discovery.services[0].name=shop-grpc",
                 "gossip.discovery.services[0].port=9090");
@@ -73,6 +75,7 @@ class OutOfServiceTest {
     void anOverrideAppliesToAllServicesOfTheApplication(String webApplicationType) {
         ConfigurableApplicationContext shop = applications.start(
                 "shop",
+                small(),
                 "spring.main.web-application-type=" + webApplicationType,
                 "gossip.discovery.services[0].name=shop-grpc",
                 "gossip.discovery.services[0].port=9090");
@@ -88,7 +91,7 @@ class OutOfServiceTest {
     void theStatusFollowsTheStatusFile(CapturedOutput output) throws IOException {
         Path file = Files.writeString(folder.resolve("status"), "");
         ConfigurableApplicationContext shop =
-                applications.start("shop", "gossip.discovery.registration.status-file=" + file);
+                applications.start("shop", small(), "gossip.discovery.registration.status-file=" + file);
         promote(shop);
         assertThat(statuses(shop)).containsExactly(InstanceStatus.OUT_OF_SERVICE);
 
@@ -107,7 +110,7 @@ class OutOfServiceTest {
     void aStatusFileFromWindowsMeansWhatItSaysOrNamesTheFix(CapturedOutput output) throws IOException {
         Path file = Files.writeString(folder.resolve("status"), "\uFEFFUP\r\n");
         ConfigurableApplicationContext shop =
-                applications.start("shop", "gossip.discovery.registration.status-file=" + file);
+                applications.start("shop", small(), "gossip.discovery.registration.status-file=" + file);
         assertThat(statuses(shop)).containsExactly(InstanceStatus.UP);
 
         Files.writeString(file, "\uFEFFDOWN\r\n", StandardCharsets.UTF_16LE);
@@ -120,7 +123,7 @@ class OutOfServiceTest {
     void outOfServiceStaysVisibleWhileTheApplicationRefusesTraffic() throws IOException {
         Path file = Files.writeString(folder.resolve("status"), "");
         ConfigurableApplicationContext shop =
-                applications.start("shop", "gossip.discovery.registration.status-file=" + file);
+                applications.start("shop", small(), "gossip.discovery.registration.status-file=" + file);
 
         AvailabilityChangeEvent.publish(shop, ReadinessState.REFUSING_TRAFFIC);
         // A restart of the registration ends the grace period at once.
@@ -135,7 +138,8 @@ class OutOfServiceTest {
     void aMissingFileStopsTheStart(CapturedOutput output) {
         Path file = folder.resolve("status");
 
-        assertThatThrownBy(() -> applications.start("shop", "gossip.discovery.registration.status-file=" + file));
+        assertThatThrownBy(
+                () -> applications.start("shop", small(), "gossip.discovery.registration.status-file=" + file));
         assertThat(output)
                 .contains("registration.status-file is", "NoSuchFile", "Write UP into the file")
                 .doesNotContain("its name..");

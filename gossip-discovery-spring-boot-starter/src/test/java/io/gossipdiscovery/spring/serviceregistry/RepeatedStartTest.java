@@ -1,6 +1,8 @@
 package io.gossipdiscovery.spring.serviceregistry;
 
 import static io.gossipdiscovery.spring.BootLine.IS_BOOT_3;
+import static io.gossipdiscovery.spring.SmallApplication.small;
+import static io.gossipdiscovery.spring.SmallApplication.smallCaller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -45,7 +47,7 @@ class RepeatedStartTest {
     @ParameterizedTest
     @EnumSource
     void aStoppedContextDisappearsAndComesBack(Way way) {
-        ConfigurableApplicationContext observer = applications.start("observer");
+        ConfigurableApplicationContext observer = applications.start("observer", smallCaller());
         ConfigurableApplicationContext shop = applications.start("shop");
         DiscoveryClient client = shop.getBean(DiscoveryClient.class);
         registerByHand(shop);
@@ -72,9 +74,9 @@ class RepeatedStartTest {
 
     @Test
     void anInstanceRegisteredInCodeIsDrained() {
-        ConfigurableApplicationContext observer = applications.start("observer");
+        ConfigurableApplicationContext observer = applications.start("observer", small());
         ConfigurableApplicationContext worker = applications.start(
-                "worker", "spring.main.web-application-type=none", "gossip.discovery.shutdown.drain=2s");
+                "worker", small(), "spring.main.web-application-type=none", "gossip.discovery.shutdown.drain=2s");
         registerByHand(worker);
         await().atMost(LIMIT).until(() -> ports(observer, "by-hand").equals(List.of(9090)));
         Catalog[] seen = new Catalog[1];
@@ -88,8 +90,9 @@ class RepeatedStartTest {
 
     @Test
     void anInstanceRegisteredInCodeStaysDrainingIfItsMetadataChanges() {
-        ConfigurableApplicationContext observer = applications.start("observer");
-        ConfigurableApplicationContext worker = applications.start("worker", "spring.main.web-application-type=none");
+        ConfigurableApplicationContext observer = applications.start("observer", small());
+        ConfigurableApplicationContext worker =
+                applications.start("worker", small(), "spring.main.web-application-type=none");
         GossipRegistration byHand = registerByHand(worker);
         await().atMost(LIMIT).until(() -> ports(observer, "by-hand").equals(List.of(9090)));
         Supplier<Instance> seen = () -> observer.getBean(GossipNode.class)

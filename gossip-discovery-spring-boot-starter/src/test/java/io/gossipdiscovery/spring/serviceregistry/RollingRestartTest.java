@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.serviceregistry;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
+import static io.gossipdiscovery.spring.SmallApplication.smallCaller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,7 +30,7 @@ class RollingRestartTest {
         ExecutorService thread = Executors.newSingleThreadExecutor();
         AtomicBoolean isOver = new AtomicBoolean();
         try (Applications applications = new Applications()) {
-            ConfigurableApplicationContext caller = applications.start("caller");
+            ConfigurableApplicationContext caller = applications.start("caller", smallCaller());
             ConfigurableApplicationContext instance = startStock(applications);
             DiscoveryClient discovery = caller.getBean(DiscoveryClient.class);
             await().atMost(Duration.ofSeconds(30))
@@ -50,7 +52,7 @@ class RollingRestartTest {
     }
 
     private static ConfigurableApplicationContext startStock(Applications applications) {
-        return applications.start("stock", "gossip.discovery.shutdown.drain=2s");
+        return applications.start("stock", small(), "gossip.discovery.shutdown.drain=2s");
     }
 
     /** Calls the service without pause and returns the failures. */

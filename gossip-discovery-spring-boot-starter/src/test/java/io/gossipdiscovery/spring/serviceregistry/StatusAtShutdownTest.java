@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.serviceregistry;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,8 +29,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 @Tag("slow")
 class StatusAtShutdownTest {
     private final Applications applications = new Applications();
-    private final ConfigurableApplicationContext stock =
-            applications.start("stock", new Class<?>[] {Applications.WebApplication.class, Registered.class});
+    private final ConfigurableApplicationContext stock = applications.start("stock", small(Registered.class));
     private final Registered registered = stock.getBean(Registered.class);
 
     @AfterEach

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.spring.serviceregistry;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.applications.Applications;
-import io.gossipdiscovery.applications.Applications.WebApplication;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +53,7 @@ class UnlistedWarningTest {
     @ParameterizedTest
     @ValueSource(classes = {EndlessRunner.class, EndlessListener.class})
     void theWarningMentionsRunnersAndListenersIfStartupIsBlocked(Class<?> blocking) {
-        applications.start("shop", new Class<?>[] {WebApplication.class, blocking});
+        applications.start("shop", small(blocking));
 
         assertThat(output).contains("after all runners and listeners have returned");
     }
@@ -63,7 +63,7 @@ class UnlistedWarningTest {
     void theWarningNamesTheHealthGroupThatIsNotUp(String indicator, String cause) {
         warnNow(applications.start(
                 "shop",
-                new Class<?>[] {WebApplication.class, Indicators.class},
+                small(Indicators.class),
                 "management.endpoint.health.probes.enabled=true",
                 "management.endpoint.health.group.readiness.include=" + indicator));
 
@@ -75,6 +75,7 @@ class UnlistedWarningTest {
         Path status = Files.writeString(folder.resolve("status"), "anything-else");
         ApplicationContext shop = applications.start(
                 "shop",
+                small(),
                 "gossip.discovery.registration.initial-status=out-of-service",
                 "gossip.discovery.registration.status-file=" + status.toUri());
         assertThat(shop.getBean(GossipAutoServiceRegistration.class).reasonsForNoCalls())

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
+import static io.gossipdiscovery.spring.SmallApplication.smallWithEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -42,6 +43,7 @@ class AbsentServicesTest {
     void start() {
         gateway = applications.start(
                 "gateway",
+                smallWithEndpoints(),
                 "management.endpoints.web.exposure.include=gossip",
                 "spring.cloud.discovery.client.simple.instances.legacy[0].uri=http://127.0.0.1:1");
     }

@@ -1,5 +1,8 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
+import static io.gossipdiscovery.spring.SmallApplication.smallCaller;
+import static io.gossipdiscovery.spring.SmallApplication.smallWithEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -99,6 +102,7 @@ class EncryptionTest {
     void healthShowsWhetherPacketsAreEncrypted(String address, String mode, String keys, String shown) {
         ConfigurableApplicationContext context = applications.start(
                 "shop",
+                small(),
                 "gossip.discovery.advertise.address=" + address,
                 "gossip.discovery.security.mode=" + mode,
                 "gossip.discovery.security.key=" + keys.replace("key", KEY));
@@ -109,9 +113,9 @@ class EncryptionTest {
     @Test
     void healthShowsWhoLacksTheNextKey() {
         String oldKey = "gossip.discovery.security.key=" + KEY;
-        ConfigurableApplicationContext ready = applications.start("ready", oldKey + "," + NEXT_KEY);
-        ConfigurableApplicationContext late = applications.start("late", oldKey);
-        ConfigurableApplicationContext alsoReady = applications.start("also-ready", oldKey + "," + NEXT_KEY);
+        ConfigurableApplicationContext ready = applications.start("ready", small(), oldKey + "," + NEXT_KEY);
+        ConfigurableApplicationContext late = applications.start("late", small(), oldKey);
+        ConfigurableApplicationContext alsoReady = applications.start("also-ready", small(), oldKey + "," + NEXT_KEY);
         await().atMost(LIMIT).until(() -> health(ready).get("peers").equals(2L));
 
         await().atMost(LIMIT)
@@ -125,6 +129,7 @@ class EncryptionTest {
     void keysFromAFileAreHiddenEvenIfGossipIsSwitchedOff(String location) throws IOException {
         ConfigurableApplicationContext context = applications.start(
                 "shop",
+                smallWithEndpoints(),
                 "gossip.discovery.enabled=false",
                 "gossip.discovery.security.key-file=" + location.formatted(writeKeys(KEY)),
                 "mounted.secret=" + KEY, // as from spring.config.import=configtree:
@@ -137,9 +142,9 @@ class EncryptionTest {
     @Test
     void healthNamesTheNodeThatStillAcceptsTheRetiredKey() {
         String newKey = "gossip.discovery.security.key=" + NEXT_KEY;
-        ConfigurableApplicationContext done = applications.start("done", newKey);
-        ConfigurableApplicationContext late = applications.start("late", newKey + "," + KEY);
-        applications.start("also-done", newKey);
+        ConfigurableApplicationContext done = applications.start("done", small(), newKey);
+        ConfigurableApplicationContext late = applications.start("late", small(), newKey + "," + KEY);
+        applications.start("also-done", small(), newKey);
 
         await().atMost(LIMIT).until(() -> health(done).get("peers").equals(2L));
         await().atMost(LIMIT)
@@ -152,6 +157,7 @@ class EncryptionTest {
     void aNodeThatListensOnAllAddressesIsOpenWhateverItAdvertises(String setting, CapturedOutput output) {
         ConfigurableApplicationContext context = applications.start(
                 "shop",
+                smallCaller(),
                 "gossip.discovery.bind.address=0.0.0.0",
                 "gossip.discovery.advertise.address=127.0.0.1",
                 "gossip.discovery.security." + setting);
@@ -165,6 +171,7 @@ class EncryptionTest {
     void plainInTheKeyFileIsReported(String address, String shown, CapturedOutput output) throws IOException {
         ConfigurableApplicationContext context = applications.start(
                 "shop",
+                smallCaller(),
                 "gossip.discovery.advertise.address=" + address,
                 "gossip.discovery.security.key-file=" + writeKeys(KEY));
         assertEncryption(context, "on");
@@ -187,7 +194,7 @@ class EncryptionTest {
             Files.createSymbolicLink(folder.resolve("..data"), Path.of("."));
         }
 
-        applications.start("shop", "gossip.discovery.security.key-file=" + file);
+        applications.start("shop", small(), "gossip.discovery.security.key-file=" + file);
 
         assertThat(output.getAll().lines().filter(it -> it.contains("All users of this machine")))
                 .hasSize(warnings);

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -38,10 +39,8 @@ class FailedNodeTest {
 
     @Test
     void healthIsDownUntilTheNodeHasStartedAgain() {
-        var stock = applications.start(
-                "stock",
-                new Class<?>[] {Applications.WebApplication.class, Faults.class},
-                "management.endpoints.web.exposure.include=gossip");
+        var stock =
+                applications.start("stock", small(Faults.class), "management.endpoints.web.exposure.include=gossip");
         GossipHealthIndicator health = stock.getBean(GossipHealthIndicator.class);
         GossipDiscovery node = stock.getBean(GossipNode.class).discovery();
         Faults faults = stock.getBean(Faults.class);

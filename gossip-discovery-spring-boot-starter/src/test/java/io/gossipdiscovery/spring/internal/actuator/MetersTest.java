@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
+import static io.gossipdiscovery.spring.SmallApplication.smallWithEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -30,7 +32,7 @@ class MetersTest {
     @Test
     void prometheusReadsTheMeters() {
         ConfigurableApplicationContext shop = applications.start("shop", EXPOSED);
-        applications.start("stock");
+        applications.start("stock", small());
 
         await().atMost(LIMIT).until(() -> read(shop, "gossip_instances", "up") == 2);
         assertThat(read(shop, "gossip_members", "alive")).isEqualTo(2);
@@ -42,7 +44,7 @@ class MetersTest {
 
     @Test
     void theActuatorShowsTheMeters() {
-        ConfigurableApplicationContext context = applications.start("shop", EXPOSED);
+        ConfigurableApplicationContext context = applications.start("shop", smallWithEndpoints(), EXPOSED);
 
         String json = get(context, "metrics/gossip.members?tag=status:alive");
 
@@ -59,8 +61,8 @@ class MetersTest {
 
     @Test
     void callersShowThatAServiceHasNoInstance() {
-        ConfigurableApplicationContext shop = applications.start("shop", EXPOSED);
-        ConfigurableApplicationContext stock = applications.start("stock");
+        ConfigurableApplicationContext shop = applications.start("shop", smallWithEndpoints(), EXPOSED);
+        ConfigurableApplicationContext stock = applications.start("stock", small());
         LoadBalancerClient loadBalancer = shop.getBean(LoadBalancerClient.class);
         await().atMost(LIMIT).until(() -> loadBalancer.choose("stock") != null);
         assertThat(read(shop, "gossip_callable_instances", "stock")).isEqualTo(1);
@@ -72,7 +74,7 @@ class MetersTest {
 
     @Test
     void namesFromRequestsGetOnlyAFewSeriesAndCrowdOutNoService() {
-        ConfigurableApplicationContext shop = applications.start("shop", EXPOSED);
+        ConfigurableApplicationContext shop = applications.start("shop", smallWithEndpoints(), EXPOSED);
         LoadBalancerClient loadBalancer = shop.getBean(LoadBalancerClient.class);
 
         IntStream.rangeClosed(0, GossipMeters.MAX_UNKNOWN_NAMES).forEach(it -> loadBalancer.choose("scan-" + it));
@@ -85,12 +87,12 @@ class MetersTest {
 
     @Test
     void aNameThatHasNeverHadAnInstanceIsNoOutageButOneThatWasLostBetweenTwoScrapesIs() {
-        ConfigurableApplicationContext shop = applications.start("shop", EXPOSED);
+        ConfigurableApplicationContext shop = applications.start("shop", smallWithEndpoints(), EXPOSED);
         LoadBalancerClient loadBalancer = shop.getBean(LoadBalancerClient.class);
         loadBalancer.choose("stock");
         assertThat(read(shop, "gossip_callable_instances", "stock")).isNaN();
 
-        ConfigurableApplicationContext stock = applications.start("stock");
+        ConfigurableApplicationContext stock = applications.start("stock", small());
         await().atMost(LIMIT).until(() -> loadBalancer.choose("stock") != null);
         stock.close();
 

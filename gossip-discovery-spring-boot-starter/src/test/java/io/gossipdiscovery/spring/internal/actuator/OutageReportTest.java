@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
+import static io.gossipdiscovery.spring.SmallApplication.smallWithEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -54,7 +56,7 @@ class OutageReportTest {
 
     @Test
     void aSilentInstanceStaysListedButIsReportedAsAnOutage() throws IOException {
-        shop = applications.start("shop");
+        shop = applications.start("shop", smallWithEndpoints());
         DiscoveryClient discovery = shop.getBean(DiscoveryClient.class);
         LoadBalancerClient balancer = shop.getBean(LoadBalancerClient.class);
         try (FullBacklog paused = new FullBacklog()) {
@@ -81,7 +83,10 @@ class OutageReportTest {
     void aRejectionIsAProblemUntilTheNodeJoins() {
         try (Node stranger = Node.start(PEER.cluster("other"))) {
             shop = applications.start(
-                    "shop", "gossip.discovery.seeds=" + stranger.self().address(), "gossip.discovery.join.timeout=0s");
+                    "shop",
+                    smallWithEndpoints(),
+                    "gossip.discovery.seeds=" + stranger.self().address(),
+                    "gossip.discovery.join.timeout=0s");
 
             await().atMost(LIMIT).until(() -> MetersTest.read(shop, "gossip_problems", "not_joined") == 1);
 
@@ -110,7 +115,7 @@ class OutageReportTest {
     void aStoppedServiceThatIsStillCalledIsAnOutageButAnUnknownNameIsNot() {
         shop = applications.start("shop");
         LoadBalancerClient balancer = shop.getBean(LoadBalancerClient.class);
-        ConfigurableApplicationContext stock = applications.start("stock");
+        ConfigurableApplicationContext stock = applications.start("stock", small());
         await().atMost(LIMIT).until(() -> balancer.choose("stock") != null);
 
         stock.close();
@@ -128,7 +133,10 @@ class OutageReportTest {
     void aNodeThatWaitsForASeedHasNoTargetsForPrometheus() {
         try (Node stranger = Node.start(PEER.cluster("other"))) {
             shop = applications.start(
-                    "shop", "gossip.discovery.seeds=" + stranger.self().address(), "gossip.discovery.join.timeout=0s");
+                    "shop",
+                    smallWithEndpoints(),
+                    "gossip.discovery.seeds=" + stranger.self().address(),
+                    "gossip.discovery.join.timeout=0s");
             await().atMost(LIMIT).until(() -> !joinStatus().isJoining());
             assertThat(statusOf("gossip/targets")).isEqualTo(503);
             assertThat(statusOf("gossip/other")).isEqualTo(404);
@@ -141,7 +149,8 @@ class OutageReportTest {
 
     @Test
     void aClusterOfOneIsATargetAtItsMappedPath() {
-        shop = applications.start("shop", "management.endpoints.web.path-mapping.prometheus=/ops/metrics");
+        shop = applications.start(
+                "shop", smallWithEndpoints(), "management.endpoints.web.path-mapping.prometheus=/ops/metrics");
 
         await().atMost(LIMIT).until(() -> statusOf("gossip/targets") == 200);
 
@@ -153,9 +162,9 @@ class OutageReportTest {
     @ParameterizedTest
     @ValueSource(classes = {Failing.class, FailingWhenReady.class})
     void anExceptionIsToldAsAFailedStartButAStopDuringTheStartIsNot(Class<?> fault) {
-        shop = applications.start("shop");
-        Class<?>[] stopping = {Applications.WebApplication.class, Stopping.class};
-        Class<?>[] failing = {Applications.WebApplication.class, fault};
+        shop = applications.start("shop", smallWithEndpoints());
+        Class<?>[] stopping = small(Stopping.class);
+        Class<?>[] failing = small(fault);
 
         assertThat(applications.start("job", stopping).isActive()).isFalse();
         for (int i = 0; i < 2; i++) {
@@ -169,7 +178,7 @@ class OutageReportTest {
         await().atMost(LIMIT)
                 .until(() -> scrape().matches("(?s).*gossip_service=\"stock\",kind=\"start_fails\",reason=\"\"} 1.*"));
 
-        applications.start("stock");
+        applications.start("stock", small());
         await().atMost(LIMIT)
                 .until(() -> !diagnosis().contains("stock") && !scrape().matches("(?s).*start_fails[^}]*} 1.*"));
     }
@@ -177,11 +186,11 @@ class OutageReportTest {
     @Test
     @ExtendWith(OutputCaptureExtension.class)
     void onlyTheNameOfAFailingIndicatorIsPublished(CapturedOutput output) {
-        shop = applications.start("shop");
+        shop = applications.start("shop", smallWithEndpoints());
         Database database = applications
                 .start(
                         "stock",
-                        new Class<?>[] {Applications.WebApplication.class, Database.class},
+                        small(Database.class),
                         "management.endpoint.health.group.readiness.include=db",
                         "gossip.discovery.registration.health-check-interval=1s")
                 .getBean(Database.class);

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -29,9 +30,9 @@ class UnreachedTest {
 
     @Test
     void healthAndLogSaySo(CapturedOutput output) {
-        ConfigurableApplicationContext one = applications.start("one");
+        ConfigurableApplicationContext one = applications.start("one", small());
         ConfigurableApplicationContext two = applications.start(
-                "two", "gossip.discovery.advertise.address=127.0.0.3", "gossip.discovery.join.timeout=0s");
+                "two", small(), "gossip.discovery.advertise.address=127.0.0.3", "gossip.discovery.join.timeout=0s");
 
         await().atMost(LIMIT).until(() -> isUnreached(two));
 

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
+import static io.gossipdiscovery.spring.SmallApplication.smallCaller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,7 +21,7 @@ class InstanceWithoutPortTest {
     void theLoadBalancerDoesNotChooseAnInstanceWithoutPort(boolean isReactive) {
         try (Applications applications = new Applications()) {
             ConfigurableApplicationContext context =
-                    applications.start("shop", "spring.cloud.discovery.reactive.enabled=" + isReactive);
+                    applications.start("shop", smallCaller(), "spring.cloud.discovery.reactive.enabled=" + isReactive);
             GossipNode node = context.getBean(GossipNode.class);
             node.discovery().register(Instance.of("cart", "worker", "127.0.0.1", 0));
             node.discovery().register(Instance.of("cart", "called", "127.0.0.1", 8080));

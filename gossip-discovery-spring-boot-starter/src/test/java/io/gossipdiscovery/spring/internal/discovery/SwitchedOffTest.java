@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
+import static io.gossipdiscovery.spring.SmallApplication.smallCaller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -40,7 +42,7 @@ class SwitchedOffTest {
 
     @Test
     void theFallbackIsCalledWithoutTheModuleForCallsAndNoNodeRuns(CapturedOutput output) {
-        int platform = Applications.port(applications.start("platform"));
+        int platform = Applications.port(applications.start("platform", small()));
         ConfigurableApplicationContext caller = start("http://127.0.0.1:" + platform);
 
         assertThat(Applications.call(caller, "orders")).isEqualTo(platform);
@@ -129,6 +131,7 @@ class SwitchedOffTest {
     private ConfigurableApplicationContext start(String fallback) {
         return applications.start(
                 "caller",
+                smallCaller(),
                 "gossip.discovery.load-balancer.enabled=true",
                 "gossip.discovery.enabled=false",
                 "gossip.discovery.load-balancer.fallback=" + fallback,

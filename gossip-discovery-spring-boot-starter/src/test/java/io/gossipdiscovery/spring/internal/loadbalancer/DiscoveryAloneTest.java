@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
+import static io.gossipdiscovery.spring.SmallApplication.smallCaller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -70,7 +72,7 @@ class DiscoveryAloneTest {
 
     @Test
     void onlyASuccessfulCallIsASignOfLife() {
-        ConfigurableApplicationContext shop = applications.start("shop");
+        ConfigurableApplicationContext shop = applications.start("shop", smallCaller());
 
         Target address = new Target("127.0.0.1", Applications.port(shop));
         long start = System.nanoTime();
@@ -102,7 +104,7 @@ class DiscoveryAloneTest {
     void aSettingThatNeedsTheLoadBalancerStopsTheStart(String name, String value) {
         String property = "gossip.discovery.load-balancer." + name;
 
-        assertThatThrownBy(() -> applications.start("shop", property + "=" + value))
+        assertThatThrownBy(() -> applications.start("shop", smallCaller(), property + "=" + value))
                 .rootCause()
                 .isInstanceOf(InvalidGossipPropertyException.class)
                 .hasMessageContaining(property);
@@ -113,7 +115,10 @@ class DiscoveryAloneTest {
     @Tag("boot3")
     void theLoadBalancerWithoutItsModuleStopsTheStart(CapturedOutput output) {
         assertThatThrownBy(() -> applications.start(
-                        "shop", "gossip.discovery.load-balancer.enabled=true", "spring.main.lazy-initialization=true"))
+                        "shop",
+                        smallCaller(),
+                        "gossip.discovery.load-balancer.enabled=true",
+                        "spring.main.lazy-initialization=true"))
                 .isInstanceOf(InvalidGossipPropertyException.class);
 
         assertThat(output)
@@ -140,8 +145,8 @@ class DiscoveryAloneTest {
     @Test
     @Tag("slow")
     void everyNodeNamesACalledServiceThatHasNeverJoinedUntilItDoes() {
-        ConfigurableApplicationContext front = applications.start("front");
-        ConfigurableApplicationContext shop = applications.start("shop");
+        ConfigurableApplicationContext front = applications.start("front", small());
+        ConfigurableApplicationContext shop = applications.start("shop", smallCaller());
         List<NodeDiagnostics> nodes = Stream.of(front, shop)
                 .map(it -> it.getBean(NodeLifecycle.class).discovery().diagnostics())
                 .toList();
@@ -155,7 +160,7 @@ class DiscoveryAloneTest {
             });
             assertThat(it.problems()).as("what raises alerts").isEmpty();
         }
-        applications.start("stock");
+        applications.start("stock", small());
         for (NodeDiagnostics it : nodes) {
             await().atMost(LIMIT).until(() -> it.diagnose().problems().isEmpty());
         }
@@ -166,7 +171,7 @@ class DiscoveryAloneTest {
 
     @Test
     void anyResponseSparesItsInstanceAProbe() {
-        ConfigurableApplicationContext shop = applications.start("shop");
+        ConfigurableApplicationContext shop = applications.start("shop", smallCaller());
         Node node = shop.getBean(NodeLifecycle.class).discovery();
         RestClient client = shop.getBean(RestClient.Builder.class).build();
         Set<Address> probed = new HashSet<>();

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import static io.gossipdiscovery.spring.SmallApplication.smallWithEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,8 +29,8 @@ class HealthCheckConfigurationTest {
     @Test
     void theCheckedListFollowsARolloutLongBeforeTheNextCheck() {
         try (Applications applications = new Applications()) {
-            int oldPort = Applications.port(applications.start("old"));
-            int newPort = Applications.port(applications.start("new"));
+            int oldPort = Applications.port(applications.start("old", smallWithEndpoints()));
+            int newPort = Applications.port(applications.start("new", smallWithEndpoints()));
             ConfigurableApplicationContext shop = applications.start(
                     "shop",
                     "spring.cloud.loadbalancer.configurations=health-check",

@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
+import static io.gossipdiscovery.spring.SmallApplication.smallCaller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -78,10 +80,13 @@ class LoadBalancerDefaultsTest {
     @Test
     void callersPreferTheInstancesOfTheirZone() {
         try (Applications applications = new Applications()) {
-            applications.start("stock", "gossip.discovery.zone=north");
-            applications.start("stock", "spring.cloud.loadbalancer.zone=south");
+            applications.start("stock", small(), "gossip.discovery.zone=north");
+            applications.start("stock", small(), "spring.cloud.loadbalancer.zone=south");
             ConfigurableApplicationContext caller = applications.start(
-                    "shop", "gossip.discovery.zone=south", "spring.cloud.loadbalancer.configurations=zone-preference");
+                    "shop",
+                    smallCaller(),
+                    "gossip.discovery.zone=south",
+                    "spring.cloud.loadbalancer.configurations=zone-preference");
             await().atMost(LIMIT)
                     .until(() -> caller.getBean(GossipNode.class)
                                     .discovery()

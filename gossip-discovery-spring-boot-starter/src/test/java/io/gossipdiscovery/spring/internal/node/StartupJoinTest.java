@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.node;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -11,8 +12,10 @@ import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Address;
+import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
-import io.gossipdiscovery.spring.node.GossipNode;
+import io.gossipdiscovery.spring.Settings;
+import io.gossipdiscovery.spring.SmallApplication;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -21,10 +24,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -63,7 +68,12 @@ class StartupJoinTest {
     @AutoClose
     private ServerSocket silent;
 
+    @AutoClose
+    private Node stockNode;
+
+    private Class<?> configuration = SmallApplication.class;
     private WebApplicationType type = WebApplicationType.SERVLET;
+    private final String cluster = "test-" + UUID.randomUUID();
 
     private final Applications applications = new Applications();
     private final AtomicReference<List<Address>> seeds = new AtomicReference<>(List.of());
@@ -78,6 +88,7 @@ class StartupJoinTest {
 
     @Test
     void readinessAndRunnersWaitForOtherNodesAndTheirServices() throws Exception {
+        configuration = Applications.WebApplication.class;
         Address stock = startStock();
         CompletableFuture<ConfigurableApplicationContext> run = run("join.timeout=10m", silentSeed());
         ConfigurableApplicationContext shop = started.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
@@ -167,7 +178,7 @@ class StartupJoinTest {
 
     @Test
     void aJobThatIsRejectedContinuesAfterTheTimeout(CapturedOutput output) {
-        seeds.set(List.of(startStock("gossip.discovery.security.key=" + KEY)));
+        seeds.set(List.of(startStock("security.key=" + KEY)));
         type = WebApplicationType.NONE;
 
         assertThat(run("security.key=" + OTHER_KEY, "join.timeout=3s")).succeedsWithin(LIMIT);
@@ -220,7 +231,7 @@ class StartupJoinTest {
 
     @Test
     void anApplicationThatNobodyCanReachIsNotReady(CapturedOutput output) throws Exception {
-        seeds.set(List.of(startStock("gossip.discovery.security.mode=none")));
+        seeds.set(List.of(startStock("security.mode=none")));
 
         // A socket on loopback sends nothing to this address, which is reserved for documentation.
         CompletableFuture<ConfigurableApplicationContext> run =
@@ -259,6 +270,7 @@ class StartupJoinTest {
     void aReadinessGroupThatCouldNotStallARolloutStopsTheStart() {
         assertThatThrownBy(() -> applications.start(
                         "shop",
+                        small(),
                         "gossip.discovery.join.ready-seeds=127.0.0.1:1",
                         "management.endpoint.health.group.readiness.include=ping"))
                 .hasMessageContaining("lacks readinessState");
@@ -273,6 +285,7 @@ class StartupJoinTest {
 
     @Test
     void closingTheContextEndsTheWaitAndNoRunnerStarts() throws Exception {
+        configuration = Applications.WebApplication.class;
         CompletableFuture<ConfigurableApplicationContext> run = run("join.timeout=10m", silentSeed());
 
         await().atMost(LIMIT).until(StartupJoinTest::isWaitingForPeers);
@@ -288,7 +301,7 @@ class StartupJoinTest {
     @Test
     void aRejectedApplicationIsNotReadyUntilItsKeyFileIsCorrected(CapturedOutput output, @TempDir Path folder)
             throws Exception {
-        seeds.set(List.of(startStock("gossip.discovery.security.key=" + KEY)));
+        seeds.set(List.of(startStock("security.key=" + KEY)));
         Path file = Files.writeString(folder.resolve("key"), OTHER_KEY);
         CompletableFuture<ConfigurableApplicationContext> run = run("security.key-file=" + file);
 
@@ -302,14 +315,14 @@ class StartupJoinTest {
 
     @Test
     void aRejectionThatIsWaivedHoldsNobodyBack() {
-        seeds.set(List.of(startStock("gossip.discovery.security.key=" + KEY)));
+        seeds.set(List.of(startStock("security.key=" + KEY)));
 
         assertThat(run("security.key=" + OTHER_KEY, "join.timeout=0s")).succeedsWithin(LIMIT);
     }
 
     @Test
     void aReleaseWithAnotherClusterNameIsNotReady(CapturedOutput output) {
-        seeds.set(List.of(startStock("gossip.discovery.security.key=" + KEY)));
+        seeds.set(List.of(startStock("security.key=" + KEY)));
 
         CompletableFuture<ConfigurableApplicationContext> run =
                 run("security.key=" + KEY, "cluster=shopp", "join.timeout=50ms");
@@ -319,13 +332,13 @@ class StartupJoinTest {
         assertThat(run).isNotDone();
     }
 
-    private Address startStock(String... properties) {
-        return applications
-                .start("stock", properties)
-                .getBean(GossipNode.class)
-                .discovery()
-                .self()
-                .address();
+    private Address startStock(String... settings) {
+        stockNode = Node.start(Settings.config(
+                Stream.concat(Stream.of("bind.port=0", "seeds=", "cluster=" + cluster), Stream.of(settings))
+                        .toArray(String[]::new)));
+        stockNode.register(Instance.of("stock", "stock-1", "127.0.0.1", 8080));
+        await().atMost(LIMIT).until(() -> !stockNode.catalog().all("stock").isEmpty());
+        return stockNode.self().address();
     }
 
     /** Returns the setting for a seed that accepts connections, but never answers. */
@@ -345,7 +358,7 @@ class StartupJoinTest {
      * Starts an application in a new thread. Its node finds others once there are {@link #seeds}.
      */
     private CompletableFuture<ConfigurableApplicationContext> run(String... settings) {
-        SpringApplication application = new SpringApplication(Applications.WebApplication.class);
+        SpringApplication application = new SpringApplication(configuration);
         application.setRegisterShutdownHook(false);
         application.setWebApplicationType(type);
         application.addInitializers(context -> {
@@ -362,7 +375,10 @@ class StartupJoinTest {
         application.addListeners(listener);
         CommandLine arguments = new CommandLine("spring.application.name=shop")
                 .and(applications.defaults())
-                .and("gossip.discovery.seeds=", "logging.level.io.gossipdiscovery.spring=info");
+                .and(
+                        "gossip.discovery.cluster=" + cluster,
+                        "gossip.discovery.seeds=",
+                        "logging.level.io.gossipdiscovery.spring=info");
         for (String setting : settings) {
             arguments.and("gossip.discovery." + setting);
         }

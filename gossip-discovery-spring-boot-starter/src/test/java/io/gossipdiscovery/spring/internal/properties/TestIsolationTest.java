@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.applications.Applications;
 import io.gossipdiscovery.internal.config.NodeConfig;
+import io.gossipdiscovery.spring.SmallApplication;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.ConfigDataApplicationContextInitializer;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.UseMainMethod;
@@ -25,6 +25,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -278,11 +279,11 @@ class TestIsolationTest {
     static class WithDefaults {}
 
     @Configuration(proxyBeanMethods = false)
-    @EnableAutoConfiguration
+    @Import(SmallApplication.class)
     static class Application {}
 
     @SpringBootConfiguration(proxyBeanMethods = false)
-    @EnableAutoConfiguration
+    @Import(SmallApplication.class)
     static class WithMain {
         public static void main(String[] arguments) {
             SpringApplication application = new SpringApplication(WithMain.class);
@@ -291,7 +292,7 @@ class TestIsolationTest {
         }
     }
 
-    @SpringJUnitConfig(Applications.WebApplication.class)
+    @SpringJUnitConfig(SmallApplication.class)
     @TestPropertySource(locations = "classpath:application.properties", properties = "eureka.client.enabled=false")
     static class Plain {}
 }
