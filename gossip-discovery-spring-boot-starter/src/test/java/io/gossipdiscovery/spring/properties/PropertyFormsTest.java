@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.properties;
 
+import static io.gossipdiscovery.spring.SmallApplication.small;
 import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
@@ -78,15 +79,26 @@ class PropertyFormsTest {
 
     @TestFactory
     Stream<DynamicTest> aSwitchMeansWhatItMeansForTheBinder() {
+        return tests(switches(), property -> {
+            assertSame(property, "true", List.of("Yes\n"));
+            assertSame(property, "false", List.of("OFF "));
+            assertRefused(property, "flase");
+        });
+    }
+
+    @TestFactory
+    @Tag("release")
+    Stream<DynamicTest> aSwitchMayHaveEachFormThatTheBinderKnows() {
+        return tests(switches(), property -> BOOLEANS.forEach((clean, forms) -> assertSame(property, clean, forms)));
+    }
+
+    private static Stream<String> switches() {
         Stream<String> springs = Stream.of(
                 "spring.cloud.discovery.enabled",
                 "spring.cloud.discovery.blocking.enabled",
                 "spring.cloud.service-registry.auto-registration.enabled");
         Stream<String> ours = Stream.concat(properties(boolean.class), Stream.of("metadata.gossip.probe"));
-        return tests(Stream.concat(ours, springs), property -> {
-            BOOLEANS.forEach((clean, forms) -> assertSame(property, clean, forms));
-            assertRefused(property, "flase");
-        });
+        return Stream.concat(ours, springs);
     }
 
     @TestFactory
@@ -104,11 +116,21 @@ class PropertyFormsTest {
     @TestFactory
     Stream<DynamicTest> aDurationNeedsAUnitUnlessItIsZero() {
         return tests(properties(Duration.class), property -> {
-            for (String form : List.of("3", "2000", "+060", "${missing:2000}")) {
-                assertThat(outcome(property, form)).startsWith(REFUSED).contains(property + " is ", "has no unit");
-            }
+            assertNeedsAUnit(property, "${missing:2000}");
             assertSame(property, "0s", List.of("0"));
         });
+    }
+
+    @TestFactory
+    @Tag("release")
+    Stream<DynamicTest> aDurationNeedsAUnitInEachFormOfANumber() {
+        return tests(
+                properties(Duration.class),
+                property -> List.of("3", "2000", "+060").forEach(form -> assertNeedsAUnit(property, form)));
+    }
+
+    private static void assertNeedsAUnit(String property, String form) {
+        assertThat(outcome(property, form)).startsWith(REFUSED).contains(property + " is ", "has no unit");
     }
 
     @TestFactory
@@ -116,8 +138,10 @@ class PropertyFormsTest {
         assertThat(properties(String.class)).allMatch(it -> NAMES.containsKey(it) || OTHER_TEXTS.contains(it));
         return tests(NAMES.keySet().stream(), property -> {
             String clean = NAMES.getOrDefault(property, "");
-            assertThat(outcome(property, clean)).doesNotStartWith(REFUSED);
-            assertSame(property, clean, List.of(clean + " ", " " + clean + "\r\n"));
+            assertThat(outcome(property, clean))
+                    .doesNotStartWith(REFUSED)
+                    .isEqualTo(outcome(property, clean + " "))
+                    .isEqualTo(outcome(property, " " + clean + "\r\n"));
         });
     }
 
@@ -185,6 +209,7 @@ class PropertyFormsTest {
         try (Applications applications = new Applications()) {
             ConfigurableApplicationContext shop = applications.start(
                     "shop ",
+                    small(),
                     "management.endpoint.health.group.calls.include=ping",
                     PREFIX + ".registration.health-group=calls ");
 
