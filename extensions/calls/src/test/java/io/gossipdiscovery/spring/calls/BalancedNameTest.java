@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.calls;
 
+import static io.gossipdiscovery.spring.calls.SmallApplication.smallWithEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -23,8 +24,8 @@ class BalancedNameTest {
     @Test
     void onlyANameThatAServiceCanHaveIsRecorded(CapturedOutput log) {
         try (Applications applications = new Applications(Applications.LOAD_BALANCER)) {
-            ConfigurableApplicationContext shop =
-                    applications.start("shop", "db.password=hunter2", "management.endpoints.web.exposure.include=*");
+            ConfigurableApplicationContext shop = applications.start(
+                    "shop", smallWithEndpoints(), "db.password=hunter2", "management.endpoints.web.exposure.include=*");
             LoadBalancerClient client = shop.getBean(LoadBalancerClient.class);
 
             for (String name : List.of(

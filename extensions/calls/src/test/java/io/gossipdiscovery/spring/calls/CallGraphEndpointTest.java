@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.calls;
 
+import static io.gossipdiscovery.spring.calls.SmallApplication.smallWithEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -126,7 +127,7 @@ class CallGraphEndpointTest {
     private ConfigurableApplicationContext start(String name, String next) {
         return applications.start(
                 name,
-                new Class<?>[] {Applications.WebApplication.class, Hop.class},
+                smallWithEndpoints(Hop.class),
                 "next=" + next,
                 "management.endpoints.web.exposure.include=gossip,health",
                 "logging.level.org.apache.catalina=off");

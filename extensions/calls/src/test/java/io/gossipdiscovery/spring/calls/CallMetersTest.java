@@ -1,5 +1,7 @@
 package io.gossipdiscovery.spring.calls;
 
+import static io.gossipdiscovery.spring.calls.SmallApplication.small;
+import static io.gossipdiscovery.spring.calls.SmallApplication.smallWithEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchException;
 import static org.awaitility.Awaitility.await;
@@ -40,8 +42,8 @@ class CallMetersTest {
 
     @Test
     void callersShowThatAServiceHasNoInstance() {
-        ConfigurableApplicationContext shop = applications.start("shop", EXPOSED);
-        ConfigurableApplicationContext stock = applications.start("stock");
+        ConfigurableApplicationContext shop = applications.start("shop", smallWithEndpoints(), EXPOSED);
+        ConfigurableApplicationContext stock = applications.start("stock", small());
         LoadBalancerClient loadBalancer = shop.getBean(LoadBalancerClient.class);
         await().atMost(LIMIT).until(() -> loadBalancer.choose("stock") != null);
         assertThat(read(shop, "gossip_callable_instances", "stock")).isEqualTo(1);
@@ -53,7 +55,7 @@ class CallMetersTest {
 
     @Test
     void namesFromRequestsGetOnlyAFewSeriesAndCrowdOutNoService() {
-        ConfigurableApplicationContext shop = applications.start("shop", EXPOSED);
+        ConfigurableApplicationContext shop = applications.start("shop", smallWithEndpoints(), EXPOSED);
         LoadBalancerClient loadBalancer = shop.getBean(LoadBalancerClient.class);
 
         IntStream.rangeClosed(0, MAX_UNKNOWN_NAMES)
@@ -72,7 +74,7 @@ class CallMetersTest {
 
     @Test
     void allSpellingsOfAServiceShareItsSeries() {
-        ConfigurableApplicationContext shop = applications.start("shop", EXPOSED);
+        ConfigurableApplicationContext shop = applications.start("shop", smallWithEndpoints(), EXPOSED);
 
         for (String spelling : List.of("SHOP", "shop", "sHoP")) {
             shop.getBean(LoadBalancerClient.class).choose(spelling);
@@ -94,7 +96,7 @@ class CallMetersTest {
     /** A gRPC channel adds balancers to the node in this way, and removes them when it is idle. */
     @Test
     void theCountOfCallsOutlivesBalancersAndNodes() {
-        ConfigurableApplicationContext shop = applications.start("shop", EXPOSED);
+        ConfigurableApplicationContext shop = applications.start("shop", smallWithEndpoints(), EXPOSED);
 
         for (int round = 1; round <= 2; round++) {
             PriorityBalancer<String> balancer = newBalancer();

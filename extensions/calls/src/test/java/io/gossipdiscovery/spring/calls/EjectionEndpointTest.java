@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.calls;
 
+import static io.gossipdiscovery.spring.calls.SmallApplication.smallWithEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 import static org.awaitility.Awaitility.await;
@@ -98,7 +99,7 @@ class EjectionEndpointTest {
         String[] all = Arrays.copyOf(properties, properties.length + 2);
         all[properties.length] = "management.endpoints.web.exposure.include=*";
         all[properties.length + 1] = "management.endpoint.health.show-details=always";
-        return APPLICATIONS.start(name, all);
+        return APPLICATIONS.start(name, smallWithEndpoints(), all);
     }
 
     private static boolean serves(ConfigurableApplicationContext context, String service) {

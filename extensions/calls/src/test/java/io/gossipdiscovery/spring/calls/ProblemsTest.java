@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.calls;
 
+import static io.gossipdiscovery.spring.calls.SmallApplication.smallWithEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
@@ -35,6 +36,7 @@ class ProblemsTest {
     private final Applications applications = new Applications(Applications.LOAD_BALANCER);
     private final ConfigurableApplicationContext shop = applications.start(
             "shop",
+            smallWithEndpoints(),
             "management.endpoints.web.exposure.include=gossip,health,prometheus",
             "management.endpoint.health.show-details=always",
             "logging.level." + Problem.class.getName() + "=info");

@@ -214,10 +214,9 @@ class AnomalyTest {
                 "shop",
                 new CallReport.Callee("stock", it.window().series((int) (now / SECOND), now), 0, Symptom.ERROR),
                 1)));
+        ServiceCounts counts = ServiceCounts.of(reports.stream(), any -> false).get(0);
         return Stream.of(Metric.values())
-                .flatMap(it -> ServiceAnomaly.of(
-                        ServiceCounts.of(reports.stream(), any -> false).get(0), it)
-                        .stream())
+                .flatMap(it -> ServiceAnomaly.of(counts, it).stream())
                 .map(it -> it.anomaly())
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 
+import static io.gossipdiscovery.spring.calls.SmallApplication.small;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
@@ -23,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.SpringBootVersion;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
@@ -31,7 +31,6 @@ import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.util.CollectionUtils;
@@ -106,7 +105,7 @@ class LoadBalancerModesTest {
     }
 
     private void start(String... properties) {
-        context = applications.start("caller", new Class<?>[] {Callers.class}, properties);
+        context = applications.start("caller", small(), properties);
         add(1);
         add(2);
     }
@@ -156,8 +155,4 @@ class LoadBalancerModesTest {
         });
         return chosen;
     }
-
-    @Configuration(proxyBeanMethods = false)
-    @EnableAutoConfiguration
-    static class Callers {}
 }

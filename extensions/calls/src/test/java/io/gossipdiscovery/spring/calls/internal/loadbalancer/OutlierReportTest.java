@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 
+import static io.gossipdiscovery.spring.calls.SmallApplication.smallWithEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -72,6 +73,7 @@ class OutlierReportTest {
     void start() {
         shop = applications.start(
                 "shop",
+                smallWithEndpoints(),
                 "management.endpoints.web.exposure.include=gossip,metrics",
                 // A provider must not become suspect if it replies late.
                 "gossip.discovery.probe.timeout=10s",
