@@ -2,6 +2,7 @@ package io.gossipdiscovery.spring.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossipdiscovery.spring.autoconfigure.GossipDiscoveryAutoConfiguration;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,11 +16,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.aot.generate.FileSystemGeneratedFiles;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.aot.AotTestContextInitializers;
 import org.springframework.test.context.aot.TestContextAotGenerator;
@@ -62,6 +65,8 @@ class ProcessedTest {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Duser.home=" + System.getProperty("user.home"),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         "-Dspring.aot.enabled=true",
                         "-cp",
                         classPath(generated),
@@ -77,8 +82,13 @@ class ProcessedTest {
         }
     }
 
+    /** Has few beans, because code is generated and compiled for each. */
+    @Configuration(proxyBeanMethods = false)
+    @ImportAutoConfiguration(GossipDiscoveryAutoConfiguration.class)
+    static class Discovering {}
+
     @SpringBootTest(
-            classes = CartApplication.class,
+            classes = Discovering.class,
             properties = "spring.application.name=cart",
             webEnvironment = WebEnvironment.NONE)
     @GossipTest(nodes = 2)
