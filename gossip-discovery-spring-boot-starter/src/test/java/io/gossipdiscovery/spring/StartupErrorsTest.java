@@ -3,6 +3,7 @@ package io.gossipdiscovery.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.applications.CommandLine;
+import io.gossipdiscovery.applications.SmallApplication;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

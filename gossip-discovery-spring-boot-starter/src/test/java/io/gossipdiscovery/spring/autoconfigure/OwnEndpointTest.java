@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.autoconfigure;
 
-import static io.gossipdiscovery.spring.SmallApplication.small;
-import static io.gossipdiscovery.spring.SmallApplication.smallWithEndpoints;
+import static io.gossipdiscovery.applications.SmallApplication.small;
+import static io.gossipdiscovery.applications.SmallApplication.smallWithEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.applications.Applications;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.properties;
 
-import static io.gossipdiscovery.spring.SmallApplication.small;
+import static io.gossipdiscovery.applications.SmallApplication.small;
 import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PREFIX;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;

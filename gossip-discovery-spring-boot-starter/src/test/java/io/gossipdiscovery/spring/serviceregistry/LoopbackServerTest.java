@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.serviceregistry;
 
-import static io.gossipdiscovery.spring.SmallApplication.small;
+import static io.gossipdiscovery.applications.SmallApplication.small;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.spring.serviceregistry;
 
+import static io.gossipdiscovery.applications.SmallApplication.small;
+import static io.gossipdiscovery.applications.SmallApplication.smallCaller;
 import static io.gossipdiscovery.spring.BootLine.IS_BOOT_3;
-import static io.gossipdiscovery.spring.SmallApplication.small;
-import static io.gossipdiscovery.spring.SmallApplication.smallCaller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;

@@ -39,7 +39,6 @@ import reactor.core.publisher.Mono;
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("slow")
 @Tag("integration")
-@Tag("boot3-release")
 class AdminServerTest {
     private final Applications applications = new Applications();
     private ConfigurableApplicationContext admin;

@@ -27,7 +27,6 @@ import org.springframework.util.ClassUtils;
 /** Every client and both gateways send what they send with plain Spring Cloud, and exactly as often. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("integration")
-@Tag("boot3-release")
 class SameRequestsTest {
 
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);

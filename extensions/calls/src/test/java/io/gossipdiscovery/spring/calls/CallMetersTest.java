@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.calls;
 
-import static io.gossipdiscovery.spring.calls.SmallApplication.small;
-import static io.gossipdiscovery.spring.calls.SmallApplication.smallWithEndpoints;
+import static io.gossipdiscovery.applications.SmallApplication.smallCaller;
+import static io.gossipdiscovery.applications.SmallApplication.smallWithEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchException;
 import static org.awaitility.Awaitility.await;
@@ -43,7 +43,7 @@ class CallMetersTest {
     @Test
     void callersShowThatAServiceHasNoInstance() {
         ConfigurableApplicationContext shop = applications.start("shop", smallWithEndpoints(), EXPOSED);
-        ConfigurableApplicationContext stock = applications.start("stock", small());
+        ConfigurableApplicationContext stock = applications.start("stock", smallCaller());
         LoadBalancerClient loadBalancer = shop.getBean(LoadBalancerClient.class);
         await().atMost(LIMIT).until(() -> loadBalancer.choose("stock") != null);
         assertThat(read(shop, "gossip_callable_instances", "stock")).isEqualTo(1);

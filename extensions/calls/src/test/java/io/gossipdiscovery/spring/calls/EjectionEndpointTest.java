@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.calls;
 
-import static io.gossipdiscovery.spring.calls.SmallApplication.smallWithEndpoints;
+import static io.gossipdiscovery.applications.SmallApplication.smallWithEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 import static org.awaitility.Awaitility.await;

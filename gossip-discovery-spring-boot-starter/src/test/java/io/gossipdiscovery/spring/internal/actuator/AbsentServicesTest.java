@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.actuator;
 
-import static io.gossipdiscovery.spring.SmallApplication.smallWithEndpoints;
+import static io.gossipdiscovery.applications.SmallApplication.smallWithEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;

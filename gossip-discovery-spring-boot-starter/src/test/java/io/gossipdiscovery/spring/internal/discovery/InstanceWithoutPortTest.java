@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.internal.discovery;
 
-import static io.gossipdiscovery.spring.SmallApplication.smallCaller;
+import static io.gossipdiscovery.applications.SmallApplication.smallCaller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import static io.gossipdiscovery.spring.SmallApplication.small;
-import static io.gossipdiscovery.spring.SmallApplication.smallCaller;
+import static io.gossipdiscovery.applications.SmallApplication.small;
+import static io.gossipdiscovery.applications.SmallApplication.smallCaller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

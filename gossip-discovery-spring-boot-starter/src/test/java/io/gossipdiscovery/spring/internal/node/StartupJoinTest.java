@@ -1,12 +1,13 @@
 package io.gossipdiscovery.spring.internal.node;
 
-import static io.gossipdiscovery.spring.SmallApplication.small;
+import static io.gossipdiscovery.applications.SmallApplication.small;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.applications.Applications;
 import io.gossipdiscovery.applications.CommandLine;
+import io.gossipdiscovery.applications.SmallApplication;
 import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Network;
@@ -15,7 +16,6 @@ import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.spring.Settings;
-import io.gossipdiscovery.spring.SmallApplication;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

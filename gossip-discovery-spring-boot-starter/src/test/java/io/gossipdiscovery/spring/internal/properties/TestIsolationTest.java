@@ -3,8 +3,8 @@ package io.gossipdiscovery.spring.internal.properties;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.applications.Applications;
+import io.gossipdiscovery.applications.SmallApplication;
 import io.gossipdiscovery.internal.config.NodeConfig;
-import io.gossipdiscovery.spring.SmallApplication;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 
-import static io.gossipdiscovery.spring.calls.SmallApplication.small;
+import static io.gossipdiscovery.applications.SmallApplication.smallCaller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -73,7 +73,7 @@ class ApiVersionTest {
         start("1.0");
         ConfigurableApplicationContext caller = applications.start(
                 "caller",
-                small(),
+                smallCaller(),
                 "spring.cloud.loadbalancer.configurations=api-version",
                 "spring.cloud.loadbalancer.api-version.header=" + HEADER,
                 "spring.cloud.loadbalancer.api-version.fallback-to-available-instances=" + fallsBack,
@@ -117,7 +117,7 @@ class ApiVersionTest {
 
     private int start(String version) {
         return Applications.port(
-                applications.start("shop", small(), "gossip.discovery.metadata." + KEY + "=" + version));
+                applications.start("shop", smallCaller(), "gossip.discovery.metadata." + KEY + "=" + version));
     }
 
     private static boolean answers(ConfigurableApplicationContext caller, String version) {

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 
-import static io.gossipdiscovery.spring.calls.SmallApplication.small;
+import static io.gossipdiscovery.applications.SmallApplication.smallCaller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
@@ -105,7 +105,7 @@ class LoadBalancerModesTest {
     }
 
     private void start(String... properties) {
-        context = applications.start("caller", small(), properties);
+        context = applications.start("caller", smallCaller(), properties);
         add(1);
         add(2);
     }

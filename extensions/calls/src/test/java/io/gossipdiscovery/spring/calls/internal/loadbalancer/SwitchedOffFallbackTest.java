@@ -1,6 +1,6 @@
 package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 
-import static io.gossipdiscovery.spring.calls.SmallApplication.small;
+import static io.gossipdiscovery.applications.SmallApplication.smallCaller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.applications.Applications;
@@ -57,7 +57,7 @@ class SwitchedOffFallbackTest {
     void readyApplicationsInWhichGossipIsSwitchedOffAreNotAwaited() {
         ConfigurableApplicationContext shop = applications.start(
                 "shop",
-                small(),
+                smallCaller(),
                 "gossip.discovery.join.ready-seeds=127.0.0.1:1",
                 "gossip.discovery.load-balancer.fallback=http://{service}");
 

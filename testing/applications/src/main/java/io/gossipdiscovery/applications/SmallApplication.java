@@ -1,4 +1,4 @@
-package io.gossipdiscovery.spring;
+package io.gossipdiscovery.applications;
 
 import jakarta.servlet.GenericServlet;
 import jakarta.servlet.ServletRequest;
@@ -19,7 +19,7 @@ import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.web.client.RestClient;
 
 /**
- * An application that answers with its port. It starts much faster than {@code Applications.WebApplication}, because it
+ * An application that answers with its port. It starts much faster than {@link Applications.WebApplication}, because it
  * has only our auto-configurations, Tomcat and health. A test of how we fit among the other auto-configurations needs
  * the full application.
  */
