@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.AutoConfigurationImportSelector;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
@@ -110,7 +111,8 @@ public class SmallApplication {
         }
 
         @Override
-        protected List<String> getCandidateConfigurations(AnnotationMetadata source, AnnotationAttributes attributes) {
+        protected List<String> getCandidateConfigurations(
+                AnnotationMetadata source, @Nullable AnnotationAttributes attributes) {
             return super.getCandidateConfigurations(source, attributes).stream()
                     .filter(selected.asMatchPredicate())
                     .toList();
