@@ -7,9 +7,13 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The demonstration of the README, with real processes and the cluster page in a browser. */
+/**
+ * The demonstration of the README, with real processes and the cluster page in a browser. For each change, {@link
+ * ServicesOnThePageIT} and {@link CallsOnThePageIT} check the page without further processes.
+ */
 @RequiresChromium
 @Tag("browser")
+@Tag("release")
 class DemonstrationIT {
     @AutoClose
     private final Browser browser = new Browser();
@@ -34,9 +38,7 @@ class DemonstrationIT {
         }
     }
 
-    /** {@link CallsOnThePageIT} checks the page of that module for each change, without further processes. */
     @Test
-    @Tag("release")
     void withTheCallsModuleThePageNamesABadVersion() {
         try (Demonstration demonstration = new Demonstration(true)) {
             browser.open(demonstration.page());

@@ -44,6 +44,7 @@ class SampleIT {
 
     @Test
     @Tag("slow")
+    @Tag("release")
     void shopKeepsAnsweringWhileInstancesOfOrdersComeAndGo() {
         String seeds = SEEDS + address(shop);
         system.startOrders(2, PORT + 0, seeds, CLUSTER);
