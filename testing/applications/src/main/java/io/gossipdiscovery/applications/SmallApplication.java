@@ -63,7 +63,7 @@ public class SmallApplication {
     static final class Basics extends Selection {
         Basics() {
             super(
-                    "gossipdiscovery\\..*",
+                    "gossipdiscovery\\.spring\\.(?!bus).*", // ours for the bus needs that of Spring
                     "cloud\\.(client\\.serviceregistry|commons\\.util)\\..*",
                     "ConfigurationProperties|PropertyPlaceholder|Lifecycle|ApplicationAvailability",
                     "TomcatServletWebServer|ServletWebServerFactory",
