@@ -244,16 +244,6 @@ public final class SimCluster {
         });
     }
 
-    /** Runs the simulation in steps of equal length, until a condition holds after one of them. */
-    public void runInSteps(Duration step, BooleanSupplier isDone) {
-        command(() -> {
-            do {
-                world.loop().runUntil(world.nowNanos() + step.toNanos());
-            } while (!isDone.getAsBoolean());
-            checkMembers();
-        });
-    }
-
     /**
      * Runs the simulation until a condition holds. It is checked every 10 ms.
      *

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 
 /**
@@ -81,23 +80,22 @@ final class CalledCluster {
         Duration start = cluster.now();
         List<Caller> listing = new ArrayList<>(callers);
         List<Duration> times = new ArrayList<>();
-        cluster.runInSteps(STEP, () -> {
+        while (!listing.isEmpty()) {
+            cluster.runFor(STEP);
             Duration elapsed = cluster.now().minus(start);
             listing.removeIf(it -> (!it.lists(node) || elapsed.compareTo(limit) >= 0) && times.add(elapsed));
-            return listing.isEmpty();
-        });
+        }
         return times;
     }
 
     /** Runs the cluster, and returns for how long the average caller has not listed the instance of a node. */
     Duration runFor(Duration time, int node) {
-        Duration end = cluster.now().plus(STEP.multipliedBy(time.dividedBy(STEP)));
-        AtomicLong unlisted = new AtomicLong();
-        cluster.runInSteps(STEP, () -> {
-            unlisted.addAndGet(callers.stream().filter(it -> !it.lists(node)).count());
-            return cluster.now().compareTo(end) >= 0;
-        });
-        return STEP.multipliedBy(unlisted.get()).dividedBy(callers.size());
+        long unlisted = 0;
+        for (long left = time.dividedBy(STEP); left > 0; left--) {
+            cluster.runFor(STEP);
+            unlisted += callers.stream().filter(it -> !it.lists(node)).count();
+        }
+        return STEP.multipliedBy(unlisted).dividedBy(callers.size());
     }
 
     Duration between(int shortestMillis, int longestMillis) {
