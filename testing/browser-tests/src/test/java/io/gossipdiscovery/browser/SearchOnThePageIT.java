@@ -24,6 +24,7 @@ class SearchOnThePageIT {
     }
 
     @Test
+    @Tag("release")
     void aSearchFollowsAnInstanceOfTheOlderVersionThroughARollout() {
         cluster.start("orders", "1.0", 1, 2);
         browser.open(cluster.url("/actuator/gossip"));
@@ -66,6 +67,7 @@ class SearchOnThePageIT {
     }
 
     @Test
+    @Tag("release")
     void theLastHourTellsAnOutageThatHasEnded() throws IOException {
         cluster.start("orders", "1.0", 1, 1);
         browser.open(cluster.url("/actuator/gossip"));

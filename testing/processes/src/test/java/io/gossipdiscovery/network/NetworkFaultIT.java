@@ -35,6 +35,7 @@ class NetworkFaultIT {
     }
 
     @Test
+    @Tag("release")
     void separatedHalvesContinueAndMergeAgain() {
         RealCluster nodes = cluster.nodes();
         List<Integer> half = RealCluster.nodes(1, NODES / 2);

@@ -27,11 +27,13 @@ class UnreachableNodeIT {
     }
 
     @Test
+    @Tag("release")
     void aNodeThatReceivesNothingIsRemovedOnceAndReturns() {
         isRemovedOnceAndReturns(cluster.faults()::dropInbound);
     }
 
     @Test
+    @Tag("release")
     void aNodeThatCannotSendIsRemovedOnceAndReturns() {
         isRemovedOnceAndReturns(cluster.faults()::dropOutbound);
     }
@@ -75,6 +77,7 @@ class UnreachableNodeIT {
     }
 
     @Test
+    @Tag("release")
     void twoNodesThatCannotReachEachOtherStayAlive() {
         cluster.faults().separate(List.of(1), List.of(FAULTY));
         nobodyIsDeclaredDead();

@@ -97,9 +97,15 @@ abstract class Rollouts {
         }
     }
 
+    @Test
+    void anInstanceThatEndsGetsNoCallsAlthoughTheOldRegistryStillHasIt() {
+        anInstanceThatEndsGetsNoCalls(true, false);
+    }
+
     @ParameterizedTest
-    @CsvSource({"true, false", "false, false", "true, true"})
-    void anInstanceThatEndsGetsNoCallsAlthoughTheOldRegistryStillHasIt(boolean isReactive, boolean hasLoadBalancer) {
+    @CsvSource({"false, false", "true, true"})
+    @Tag("release")
+    void anInstanceThatEndsGetsNoCalls(boolean isReactive, boolean hasLoadBalancer) {
         ConfigurableApplicationContext stays = instance(old);
         ConfigurableApplicationContext stops = instance(both);
         ConfigurableApplicationContext crashes = instance(both);

@@ -34,6 +34,7 @@ class VisibilityTest {
 
     @Tag("simulate")
     @RandomSeeds(2)
+    @Tag("release")
     void fiveHundredNodesSeeAChangeWithin600Milliseconds(long seed) {
         awaitAll(Scenario.formed(500, seed, "visible"), CHANGED, Duration.ofMillis(600));
     }

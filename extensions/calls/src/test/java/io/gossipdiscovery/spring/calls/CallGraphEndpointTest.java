@@ -50,6 +50,7 @@ class CallGraphEndpointTest {
     }
 
     @Test
+    @Tag("release")
     void everyApplicationNamesTheServiceWhoseDependencyHangs() {
         ConfigurableApplicationContext gateway = start("gateway", "shop");
         List<ConfigurableApplicationContext> all =

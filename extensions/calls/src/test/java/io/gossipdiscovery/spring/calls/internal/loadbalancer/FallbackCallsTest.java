@@ -240,6 +240,7 @@ class FallbackCallsTest {
      * Only an instance that is out of service on purpose is a reason to do worse.
      */
     @Test
+    @Tag("release")
     void afterRandomChangesOnlyAnOutOfServiceInstanceDisablesTheFallback() {
         long seed = Long.getLong("sim.seed", 1);
         Random random = new Random(seed);

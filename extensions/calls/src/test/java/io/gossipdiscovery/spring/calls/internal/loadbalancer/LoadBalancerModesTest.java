@@ -38,6 +38,7 @@ import org.springframework.util.CollectionUtils;
 /** Which instances are called, with each configuration of Spring Cloud LoadBalancer. */
 @Tag("slow")
 @Tag("boot3")
+@Tag("boot3-release")
 class LoadBalancerModesTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
