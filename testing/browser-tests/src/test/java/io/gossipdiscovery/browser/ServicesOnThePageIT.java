@@ -53,6 +53,8 @@ class ServicesOnThePageIT {
         cluster.awaitLifelines();
         cluster.kill("customers-2");
         browser.await(CALM, "customers-2 has crashed");
+        browser.await("h1", "Calls go to the other instance of customers.");
+        browser.await(".rows", "Connection refused. Its process ended");
         browser.click("h1 button");
         browser.await("aside", "How it was detected");
         browser.click("[data-close]");

@@ -43,7 +43,6 @@ import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 /** What each client and gateway does if a connection fails, is redirected, or must use TLS. */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("integration")
-@Tag("boot3-release")
 class ConnectionFaultsTest {
     private static final String HOST = "127.0.0.1";
     private static final String WEBFLUX_GATEWAY = "WebFlux gateway";

@@ -18,7 +18,6 @@ import org.springframework.context.annotation.Configuration;
 
 /** A gateway has the discovery locator and routes of its own. The control has the same routes and no locator. */
 @Tag("integration")
-@Tag("boot3-release")
 class GatewayRoutesTest {
     private static final String GATEWAY = "spring.cloud.gateway.server.webflux.";
 

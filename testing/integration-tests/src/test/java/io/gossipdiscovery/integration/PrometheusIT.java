@@ -26,7 +26,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /** A real Prometheus finds all instances through one application, and scrapes them. */
 @Tag("registry")
-@Tag("release")
 class PrometheusIT {
     private static final String EXPOSED = "management.endpoints.web.exposure.include=gossip,prometheus";
     private static final Pattern LISTENING = Pattern.compile("Listening on.* address=127\\.0\\.0\\.1:(\\d+)\\s");

@@ -91,7 +91,6 @@ class ConfigServerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"spring.config.import=configserver:", "spring.cloud.bootstrap.enabled=true"})
-    @Tag("release")
     void withGossipSwitchedOffTheServerIsFoundAtTheFallback(String way) {
         String fallback = "gossip.discovery.load-balancer.fallback=http://127.0.0.1:"
                 + server.getEnvironment().getProperty("local.server.port");

@@ -99,13 +99,13 @@ abstract class Rollouts {
 
     @Test
     void anInstanceThatEndsGetsNoCallsAlthoughTheOldRegistryStillHasIt() {
-        anInstanceThatEndsGetsNoCalls(true, false);
+        anInstanceThatEndsGetsNoCallsWithEachKindOfCaller(true, false);
     }
 
     @ParameterizedTest
     @CsvSource({"false, false", "true, true"})
     @Tag("release")
-    void anInstanceThatEndsGetsNoCalls(boolean isReactive, boolean hasLoadBalancer) {
+    void anInstanceThatEndsGetsNoCallsWithEachKindOfCaller(boolean isReactive, boolean hasLoadBalancer) {
         ConfigurableApplicationContext stays = instance(old);
         ConfigurableApplicationContext stops = instance(both);
         ConfigurableApplicationContext crashes = instance(both);
