@@ -39,6 +39,10 @@ import org.springframework.web.servlet.function.ServerResponse;
 @Tag("integration")
 class GatewayTest {
     private static final int CALLS = 20;
+
+    /** An ejected instance gets no trial call within this many calls, however long they take. */
+    private static final int CALLS_BEFORE_TRIAL = 10;
+
     private static final String WEBFLUX_GATEWAY = "spring.cloud.gateway.server.webflux.enabled=true";
     private static final String LOCATOR = "spring.cloud.gateway.server.webflux.discovery.locator.enabled=true";
     private static final String EJECT_FOR_LONG = "gossip.discovery.load-balancer.ejection-time=1m";
@@ -103,7 +107,7 @@ class GatewayTest {
         Applications.kill(one);
 
         List<Integer> refused = new ArrayList<>();
-        for (int i = 0; i < CALLS; i++) {
+        for (int i = 0; i < CALLS_BEFORE_TRIAL; i++) {
             HttpResponse<String> answer = get(balanced, "stock");
             if (answer.statusCode() == 200) {
                 assertThat(answer.body()).isEqualTo(Applications.port(other));
@@ -130,7 +134,7 @@ class GatewayTest {
             DiscoveryClient discovery = each.getBean(DiscoveryClient.class);
             await().atMost(LIMIT).until(() -> discovery.getInstances("prices").size() == 2);
             int failed = 0;
-            for (int i = 0; i < CALLS; i++) {
+            for (int i = 0; i < CALLS_BEFORE_TRIAL; i++) {
                 failed += get(each, "prices").statusCode() == 200 ? 0 : 1;
             }
             assertThat(failed).as(each.getId()).isOne();
