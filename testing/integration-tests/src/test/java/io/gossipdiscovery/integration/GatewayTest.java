@@ -40,12 +40,11 @@ import org.springframework.web.servlet.function.ServerResponse;
 class GatewayTest {
     private static final int CALLS = 20;
 
-    /** An ejected instance gets no trial call within this many calls, however long they take. */
+    /** A trial call needs ten calls after the failed one, so none of these can be a trial. */
     private static final int CALLS_BEFORE_TRIAL = 10;
 
     private static final String WEBFLUX_GATEWAY = "spring.cloud.gateway.server.webflux.enabled=true";
     private static final String LOCATOR = "spring.cloud.gateway.server.webflux.discovery.locator.enabled=true";
-    private static final String EJECT_FOR_LONG = "gossip.discovery.load-balancer.ejection-time=1m";
 
     private final Applications applications = new Applications();
     private ConfigurableApplicationContext gateway;
@@ -59,7 +58,6 @@ class GatewayTest {
                 "balanced",
                 Gateway.class,
                 Applications.LOAD_BALANCER,
-                EJECT_FOR_LONG,
                 WEBFLUX_GATEWAY,
                 LOCATOR);
     }
