@@ -84,7 +84,8 @@ final class IncidentRun {
         shop.repair(fault);
         shop.usualFailures = 0;
         Predicate<Problem> isAlarm = it -> (it.affectsCalls() || it.kind().isAboutCalls())
-                && !List.of(Shop.OPTIONAL, Shop.REPORTS).contains(it.subject());
+                && !List.of(Shop.OPTIONAL, Shop.REPORTS).contains(it.subject())
+                && !statements.isAboutRestartedCaller(it, fault);
         do {
             watch(Duration.ofSeconds(30), this::checkThatNoHealthyServiceIsListed);
         } while (page.problems.stream().anyMatch(isAlarm) && fault.wasActive(ALL_CLEAR.minus(SECOND), world.now()));

@@ -65,6 +65,24 @@ final class Statements {
         return it.kind() == ProblemKind.CALLS_SLOW && it.subject().equals(Shop.REPORTS) && !it.affectsCalls();
     }
 
+    /**
+     * A caller forgets its calls when it restarts. If some of them have always been slow, they seem new beside the
+     * earlier calls of others.
+     */
+    boolean isAboutRestartedCaller(Problem it, Incident fault) {
+        if (it.kind() != ProblemKind.CALLS_SLOW
+                || it.affectsCalls()
+                || it.affected().size() != 1) {
+            return false;
+        }
+        Application caller = application(it.affected().get(0));
+        return caller.ready().stream().allMatch(pod -> pod.startedAt.compareTo(fault.began) > 0)
+                && caller.pods.stream()
+                        .flatMap(pod -> attemptsSince(pod, it.service(), Duration.ZERO).stream())
+                        .anyMatch(call -> call.end().compareTo(fault.began) < 0
+                                && call.duration().toMillis() >= 250);
+    }
+
     /** The usual failures can cause these entries by chance, so they have a {@link Budget}. */
     boolean isStatistical(Problem problem) {
         return problem.kind().isAboutCalls()
