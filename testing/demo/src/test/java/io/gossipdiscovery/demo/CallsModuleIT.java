@@ -21,6 +21,7 @@ class CallsModuleIT {
     private static final String ADVICE = "Add the dependency io.gossipdiscovery:gossip-discovery-calls";
 
     @Test
+    @Tag("release")
     void theLoadBalancerWithoutTheModuleStopsTheStart() {
         assertStops("without-calls", List.of(), "load-balancer.enabled is true", ADVICE);
     }

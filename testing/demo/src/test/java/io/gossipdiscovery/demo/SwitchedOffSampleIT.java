@@ -28,6 +28,7 @@ class SwitchedOffSampleIT {
     /** The sample lacks the module for calls, which neither the fallback nor the load balancer's switch then needs. */
     @Test
     @DisabledIfSystemProperty(named = "sample.aot", matches = "true")
+    @Tag("release")
     void shopCallsOrdersThroughTheFallback() {
         SampleProcess orders = start("orders", OFF, FALLBACK + "http://{service}");
         SampleProcess shop = start(

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("registry")
+@Tag("release")
 class FromConsulGuideIT extends GuideWalkthrough {
 
     FromConsulGuideIT() {

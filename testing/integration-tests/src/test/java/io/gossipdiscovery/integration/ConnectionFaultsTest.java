@@ -100,6 +100,7 @@ class ConnectionFaultsTest {
 
     @ParameterizedTest(name = "{0}, {1}")
     @MethodSource("redirects")
+    @Tag("boot3-release")
     void oneFailedRedirectIsNotReportedAsAnEjection(String client, Fault fault) throws IOException {
         Caller caller = once.byName.get(client);
         for (String method : List.of("POST", "GET")) {

@@ -26,6 +26,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 @Tag("slow")
 @Tag("integration")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("release")
 class GatewayMigrationTest {
     private static final String PREFIX = "spring.cloud.gateway.server.webflux.";
     private static final String WARNING = "will answer 404";

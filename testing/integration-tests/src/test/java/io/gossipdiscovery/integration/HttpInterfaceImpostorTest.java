@@ -24,6 +24,7 @@ import org.springframework.web.service.registry.ImportHttpServices;
  * Repeats {@link ImpostorTest} with groups of HTTP interface clients, which Spring Boot 3 lacks.
  */
 @Tag("integration")
+@Tag("release")
 class HttpInterfaceImpostorTest {
 
     @ParameterizedTest

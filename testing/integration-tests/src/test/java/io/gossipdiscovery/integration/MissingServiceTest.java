@@ -62,6 +62,7 @@ class MissingServiceTest {
     }
 
     @Test
+    @Tag("release")
     void aServiceOfAnotherDiscoveryClientIsNotAnnounced() throws IOException {
         try (Backend backend = Backend.plain();
                 Callers callers =

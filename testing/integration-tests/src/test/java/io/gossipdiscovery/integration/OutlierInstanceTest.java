@@ -41,6 +41,7 @@ import reactor.core.publisher.Mono;
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("integration")
 @Tag("boot3-release")
+@Tag("release")
 class OutlierInstanceTest {
     private static final int CALLS = 30;
 

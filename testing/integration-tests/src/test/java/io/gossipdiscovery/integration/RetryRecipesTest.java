@@ -32,6 +32,7 @@ import reactor.util.retry.Retry;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("integration")
 @Tag("boot3-release")
+@Tag("release")
 class RetryRecipesTest {
 
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);

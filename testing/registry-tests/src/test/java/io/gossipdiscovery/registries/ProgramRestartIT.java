@@ -32,6 +32,7 @@ import org.springframework.web.client.RestClient;
 
 /** Restarts Python servers and their agents, one after the other, while Spring calls them. */
 @Tag("registry")
+@Tag("release")
 class ProgramRestartIT {
     private static final Path JAR = Path.of("../../extensions/cli/target/gossip.jar");
     private static final Duration LIMIT = Duration.ofSeconds(90);

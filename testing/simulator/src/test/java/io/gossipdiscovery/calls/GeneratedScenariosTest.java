@@ -74,6 +74,7 @@ class GeneratedScenariosTest {
     }
 
     @Test
+    @Tag("release")
     void aHistoryOfConditionsDoesNotMakeTheBalancerUnsafe() {
         Results<Scenario> results =
                 Results.of(Results.seeds().limit(HISTORIES), ScenarioGenerator::history, ScenarioRun::compare);
@@ -84,6 +85,7 @@ class GeneratedScenariosTest {
     }
 
     @Test
+    @Tag("release")
     void withAmpleRoomTheBalancerKeepsItsGainAfterConditionsHaveEnded() {
         double ratio = ScenarioRun.avoidableRatio(Results.seeds()
                 .limit(HISTORIES)

@@ -63,6 +63,7 @@ class LeaveTest {
 
     @RandomSeeds(3)
     @Tag("simulate")
+    @Tag("release")
     void theLeaveMessageReachesMoreNodesThanAreToldDirectly(long seed) {
         SimCluster cluster = Scenario.formed(400, seed, "leave");
         cluster.leave(4);

@@ -102,6 +102,7 @@ class ProbeOnDemandTest {
 
     @ParameterizedTest
     @ValueSource(ints = {5, 32})
+    @Tag("release")
     void anInstanceThatPausesForASecondEachMinuteIsListedMostOfTheTime(int nodes) {
         double ours = unlistedShare(nodes, true);
         double control = unlistedShare(nodes, false);

@@ -73,6 +73,7 @@ class TimeoutTest {
     }
 
     @RandomSeeds(1)
+    @Tag("release")
     void aLargeClusterThatStartsSlowlySuspectsNobody(long seed) {
         SimCluster cluster =
                 SimCluster.of(250).seed(seed).quality(delay(1, 300)).build();

@@ -38,6 +38,7 @@ class BusyServiceTest {
     }
 
     @Test
+    @Tag("release")
     void passingOverAnInstanceThatDoesNotAnswerSavesCallsAndDoesNotOverloadTheOthers() {
         List<Comparison> all = compare(800, EnumSet.range(Fault.DEADLOCK, Fault.CUT_LINK));
 
@@ -47,6 +48,7 @@ class BusyServiceTest {
     }
 
     @Test
+    @Tag("release")
     void anOverloadedServiceLosesAboutAsManyCallsAsWithTheControl() {
         long first = Long.getLong("sim.first-seed", 1);
         List<Comparison> all = LongStream.range(first, first + SeedCount.of(400))

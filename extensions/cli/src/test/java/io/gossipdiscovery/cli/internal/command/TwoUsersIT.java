@@ -33,6 +33,7 @@ class TwoUsersIT {
     }
 
     @Test
+    @Tag("release")
     void eachUserSeesOnlyTheirOwnServices() throws IOException {
         Path one = Files.createDirectory(folder.resolve("one"));
         Path two = Files.createDirectory(folder.resolve("two"));

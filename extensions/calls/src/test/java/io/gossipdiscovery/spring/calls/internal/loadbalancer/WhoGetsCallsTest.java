@@ -40,6 +40,7 @@ import org.springframework.context.annotation.Configuration;
 /** The load balancer and the endpoint agree on the instances that get calls. */
 @Tag("slow")
 @Tag("boot3")
+@Tag("boot3-release")
 class WhoGetsCallsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     /** So few that no trial is due after the first failure, however long they take. */
