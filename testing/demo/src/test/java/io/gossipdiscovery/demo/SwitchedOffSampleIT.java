@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
+@Tag("release")
 class SwitchedOffSampleIT {
     private static final String OFF = "--gossip.discovery.enabled=false";
     private static final String FALLBACK = "--gossip.discovery.load-balancer.fallback=";
@@ -28,7 +29,6 @@ class SwitchedOffSampleIT {
     /** The sample lacks the module for calls, which neither the fallback nor the load balancer's switch then needs. */
     @Test
     @DisabledIfSystemProperty(named = "sample.aot", matches = "true")
-    @Tag("release")
     void shopCallsOrdersThroughTheFallback() {
         SampleProcess orders = start("orders", OFF, FALLBACK + "http://{service}");
         SampleProcess shop = start(
@@ -43,7 +43,6 @@ class SwitchedOffSampleIT {
     }
 
     @ParameterizedTest
-    @Tag("release")
     @Tag("aot")
     @EnabledIfSystemProperty(named = "sample.aot", matches = "true")
     @CsvSource({

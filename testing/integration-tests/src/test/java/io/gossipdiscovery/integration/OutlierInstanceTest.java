@@ -40,7 +40,6 @@ import reactor.core.publisher.Mono;
 /** Each client and gateway, with the default settings, calls a sick and a healthy instance. */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("integration")
-@Tag("boot3-release")
 @Tag("release")
 class OutlierInstanceTest {
     private static final int CALLS = 30;

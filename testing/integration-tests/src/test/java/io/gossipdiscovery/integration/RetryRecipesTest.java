@@ -31,7 +31,6 @@ import reactor.util.retry.Retry;
 /** The retries that calling-services.md recommends, and the limits of which it warns. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("integration")
-@Tag("boot3-release")
 @Tag("release")
 class RetryRecipesTest {
 

@@ -34,7 +34,6 @@ class GeneratedReleasesTest {
     /** Odd seeds use our balancer, and even ones round robin without counts of calls. */
     @ParameterizedTest
     @EnumSource(names = {"GOOD", "GOOD_BUT_COLD"})
-    @Tag("release")
     void aGoodVersionIsNotSaidToFail(Release release) {
         List<Long> seeds = seeds(200).toList();
 

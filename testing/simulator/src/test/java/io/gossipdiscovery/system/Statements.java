@@ -66,8 +66,8 @@ final class Statements {
     }
 
     /**
-     * A caller forgets its calls when it restarts. If some of them have always been slow, they seem new beside the
-     * earlier calls of others.
+     * A caller forgets its calls when it restarts. If they are as slow as before the fault, they may still seem slow
+     * beside the earlier calls of others, as with the seed 717.
      */
     boolean isAboutRestartedCaller(Problem it, Incident fault) {
         if (it.kind() != ProblemKind.CALLS_SLOW
@@ -76,11 +76,22 @@ final class Statements {
             return false;
         }
         Application caller = application(it.affected().get(0));
-        return caller.ready().stream().allMatch(pod -> pod.startedAt.compareTo(fault.began) > 0)
-                && caller.pods.stream()
-                        .flatMap(pod -> attemptsSince(pod, it.service(), Duration.ZERO).stream())
-                        .anyMatch(call -> call.end().compareTo(fault.began) < 0
-                                && call.duration().toMillis() >= 250);
+        double before = slowShare(caller, it.service(), Duration.ZERO, fault.began);
+        double lately = slowShare(caller, it.service(), world.now().minusSeconds(30), world.now());
+        return !caller.ready().isEmpty()
+                && caller.ready().stream().allMatch(pod -> pod.startedAt.compareTo(fault.began) > 0)
+                && before > 0.05
+                && lately > before / 2
+                && lately < before * 2;
+    }
+
+    private static double slowShare(Application caller, String service, Duration from, Duration to) {
+        return caller.pods.stream()
+                .flatMap(pod -> attemptsSince(pod, service, from).stream())
+                .filter(it -> it.failure() == null && it.end().compareTo(to) < 0)
+                .mapToInt(it -> it.duration().toMillis() >= 250 ? 1 : 0)
+                .average()
+                .orElse(0);
     }
 
     /** The usual failures can cause these entries by chance, so they have a {@link Budget}. */
