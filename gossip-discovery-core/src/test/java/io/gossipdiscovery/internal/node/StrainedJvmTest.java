@@ -249,7 +249,8 @@ class StrainedJvmTest {
     /** Uses all file descriptors, and frees one after each failed start. */
     static final class FewFiles {
         public static void main(String[] arguments) throws Exception {
-            NodeConfig config = NodeConfig.local().cluster("test");
+            // With a key, the start reads no key file before it opens its sockets.
+            NodeConfig config = NodeConfig.local().cluster("test").key(EncryptionKey.generate());
             try (Node first = Node.start(config)) {
                 // Loads the classes of a start and of its failure, which needs file descriptors.
                 NodeConfig taken =
@@ -265,15 +266,15 @@ class StrainedJvmTest {
             } catch (IOException e) {
                 Reason failure;
                 do {
-                    files.remove(0).close();
                     failure = failureOfStart(config);
                     failures.add(failure);
+                    files.remove(0).close();
                 } while (failure != null);
             }
             for (Closeable file : files) {
                 file.close();
             }
-            assertThat(failures).hasSizeGreaterThan(2).containsOnly(Reason.NO_SOCKETS, null);
+            assertThat(failures).hasSizeGreaterThan(3).containsOnly(Reason.NO_SOCKETS, null);
         }
 
         private static Reason failureOfStart(NodeConfig config) {
