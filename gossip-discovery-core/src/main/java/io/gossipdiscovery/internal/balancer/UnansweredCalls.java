@@ -21,8 +21,8 @@ final class UnansweredCalls {
 
     private static final int REPORTED_CONNECTIONS = 3;
 
-    /** The pause before a trial call is this multiple of the silence until then, both in time and in calls to the service. */
-    private static final int BACKOFF = 3;
+    /** The pause before a trial call is up to this multiple of the silence until then, in time and in calls to the service. */
+    private static final int MAX_BACKOFF = 3;
 
     private static final long MIN_TRIAL_NANOS = SECONDS.toNanos(1);
     private static final long MAX_TRIAL_NANOS = SECONDS.toNanos(13);
@@ -122,9 +122,13 @@ final class UnansweredCalls {
     }
 
     private double evidence() {
+        return calls * evidencePerCall();
+    }
+
+    private double evidencePerCall() {
         long others = callsOfOthers();
         long answered = Math.max(0, Math.min(others, totals.answers - answersBefore));
-        return calls * Math.log((others + 1.0) / (others - answered + 1));
+        return Math.log((others + 1.0) / (others - answered + 1));
     }
 
     private long callsOfOthers() {
@@ -134,8 +138,10 @@ final class UnansweredCalls {
     /** Returns whether the instance should get a call although it is avoided, so that it can show that it answers. */
     boolean isTrialDue(long ejectionNanos, long nowNanos) {
         long waited = nowNanos - lastNanos;
-        long pause = Math.max(MIN_TRIAL_NANOS, Math.min(BACKOFF * (lastNanos - firstNanos), MAX_TRIAL_NANOS));
-        long gap = waited < QUIET_TRIAL_NANOS ? Math.min(BACKOFF * (callsAtLast - callsBefore), MAX_TRIAL_CALLS) : 0;
+        // If the siblings leave many calls unanswered, a healthy instance may well miss several trials.
+        double backoff = ejection != null ? MAX_BACKOFF : Math.min(MAX_BACKOFF, Math.pow(evidencePerCall(), 2));
+        double pause = Math.max(MIN_TRIAL_NANOS, Math.min(backoff * (lastNanos - firstNanos), MAX_TRIAL_NANOS));
+        double gap = waited < QUIET_TRIAL_NANOS ? Math.min(backoff * (callsAtLast - callsBefore), MAX_TRIAL_CALLS) : 0;
         return (waited >= pause && totals.calls - callsAtLast >= Math.max(MIN_TRIAL_CALLS, gap))
                 || (ejection != null && ejectionNanos > 0 && waited >= ejectionNanos);
     }
