@@ -179,7 +179,7 @@ final class OutlierDetector {
         double limit = Math.max(
                 before, isSuccess ? Math.min(before + MAX_STEP_IF_SLOW, MAX_SUSPICION_IF_SLOW) : MAX_SUSPICION);
         double step = logRatio(isBad, usualBadShare);
-        if (isOvertaken && !isOutlier) {
+        if (isOvertaken) {
             step = Math.max(0, step - OVERTAKEN_DISCOUNT);
         }
         suspicion = Math.max(0, Math.min(before + step, limit));

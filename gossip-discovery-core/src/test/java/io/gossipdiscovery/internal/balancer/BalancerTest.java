@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +77,51 @@ class BalancerTest {
         });
 
         assertThat(stock.callFor(300)).hasSizeGreaterThan(50 * rejected.size());
+    }
+
+    @ParameterizedTest(name = "timeouts are reported: {0}")
+    @ValueSource(booleans = {true, false})
+    void requestsThatHangOnAnyInstanceMoveFewCalls(boolean isReported) {
+        stock.offered.forEach(it -> hangSometimes(it, 1 / 3.0, isReported));
+
+        double deviation = IntStream.range(0, 300)
+                .mapToDouble(any -> Math.abs(share(stock.callFor(9), 1) - 1 / 3.0))
+                .average()
+                .orElseThrow();
+
+        assertThat(deviation).isLessThan(0.02);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0.1", "0.1, 0.6"})
+    void anInstanceWithManyMoreTimeoutsThanItsSiblingsLosesMostOfItsCalls(double ofAll, double ofOne) {
+        stock.offered.forEach(it -> hangSometimes(it, ofAll, true));
+        stock.callFor(60);
+
+        hangSometimes(1, ofOne, true);
+
+        assertThat(share(stock.callFor(3000), 1)).isLessThan(1 / 6.0);
+    }
+
+    @Test
+    void aSilentInstanceReturnsSoonerIfItsSiblingsMissCallsToo() {
+        stock.offered.forEach(it -> hangSometimes(it, 0.5, false));
+        stock.callFor(10);
+        stock.behaviors.put(1, call -> {});
+        stock.callFor(10);
+
+        stock.behaviors.remove(1);
+        stock.callFor(4);
+
+        assertThat(share(stock.callFor(3), 1)).isGreaterThan(0.3);
+    }
+
+    private void hangSometimes(int instance, double probability, boolean isReported) {
+        Random random = new Random(instance);
+        Consumer<Call<Integer>> hang = isReported ? stock.ends(Outcome.TIMEOUT, ofSeconds(2)) : call -> {};
+        stock.behaviors.put(
+                instance,
+                call -> (random.nextDouble() < probability ? hang : stock.ends(Outcome.SUCCESS, QUICK)).accept(call));
     }
 
     private Consumer<Call<Integer>> behavior(String fault) {

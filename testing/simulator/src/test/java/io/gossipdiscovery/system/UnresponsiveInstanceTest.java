@@ -21,6 +21,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A caller passes over an instance that does not answer. The control is round robin, which gives each an equal share. */
 @Tag("simulate")
@@ -123,6 +125,12 @@ class UnresponsiveInstanceTest {
         }
         assertThat(run.everReported).isEmpty();
         assertThat(run.everNamed).isEmpty();
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {500255, 502031, 1037489791, 1037489807, 1037489871})
+    void hardMixesOfRequestsMoveNoShareEither(long seed) {
+        withoutAFaultEachInstanceKeepsItsShareAndNothingIsReported(seed);
     }
 
     /** Mixes some kinds of requests, at random or in a fixed order, which round robin may always send to one instance. */
