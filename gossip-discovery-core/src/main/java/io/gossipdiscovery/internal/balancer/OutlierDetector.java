@@ -53,12 +53,6 @@ final class OutlierDetector {
     private static final double MAX_STEP_IF_SLOW = 1;
 
     /**
-     * A timeout adds this much less if a later call has been answered. It is reported after the successes of its own
-     * time, so the last timeouts of a healthy instance would otherwise look like a series once it hands over its turns.
-     */
-    private static final double OVERTAKEN_DISCOUNT = 0.8;
-
-    /**
      * An instance's suspicion score, which rises with bad calls and diverts traffic from it, falls
      * by one in this time.
      */
@@ -167,7 +161,7 @@ final class OutlierDetector {
         return isOutlier;
     }
 
-    void add(boolean isSuccess, boolean isSlow, boolean isOvertaken, long nowNanos) {
+    void add(boolean isSuccess, boolean isSlow, long nowNanos) {
         boolean isBad = !isSuccess || isSlow;
         double siblingCalls = Math.max(0, group.calls - calls);
         // A failure is compared only with failures, so that it still stands out while a shared
@@ -178,11 +172,7 @@ final class OutlierDetector {
         double before = suspicion(nowNanos);
         double limit = Math.max(
                 before, isSuccess ? Math.min(before + MAX_STEP_IF_SLOW, MAX_SUSPICION_IF_SLOW) : MAX_SUSPICION);
-        double step = logRatio(isBad, usualBadShare);
-        if (isOvertaken) {
-            step = Math.max(0, step - OVERTAKEN_DISCOUNT);
-        }
-        suspicion = Math.max(0, Math.min(before + step, limit));
+        suspicion = Math.max(0, Math.min(before + logRatio(isBad, usualBadShare), limit));
         suspicionNanos = nowNanos;
 
         intervalCalls++;

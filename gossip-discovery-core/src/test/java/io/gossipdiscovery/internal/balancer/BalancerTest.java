@@ -93,14 +93,14 @@ class BalancerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 0.1", "0.1, 0.6"})
-    void anInstanceWithManyMoreTimeoutsThanItsSiblingsLosesMostOfItsCalls(double ofAll, double ofOne) {
+    @CsvSource({"0, 0.3, 0.06", "0.1, 0.6, 0.08"})
+    void anInstanceWithManyMoreTimeoutsThanItsSiblingsLosesMostOfItsCalls(double ofAll, double ofOne, double limit) {
         stock.offered.forEach(it -> hangSometimes(it, ofAll, true));
         stock.callFor(60);
 
         hangSometimes(1, ofOne, true);
 
-        assertThat(share(stock.callFor(3000), 1)).isLessThan(1 / 6.0);
+        assertThat(share(stock.callFor(3000), 1)).isLessThan(limit);
     }
 
     @Test
@@ -108,12 +108,28 @@ class BalancerTest {
         stock.offered.forEach(it -> hangSometimes(it, 0.5, false));
         stock.callFor(10);
         stock.behaviors.put(1, call -> {});
-        stock.callFor(10);
+        stock.callFor(5);
+        assertThat(share(stock.callFor(5), 1)).isLessThan(0.15);
 
         stock.behaviors.remove(1);
         stock.callFor(4);
 
-        assertThat(share(stock.callFor(3), 1)).isGreaterThan(0.3);
+        assertThat(share(stock.callFor(3), 1)).isGreaterThan(0.25);
+    }
+
+    @Test
+    void aSlowInstanceLosesCallsAlthoughSomeAreCancelledOnAllInstances() {
+        stock.offered.forEach(it -> hangSometimes(it, 0.1, false));
+        stock.callFor(60);
+
+        Random random = new Random(1);
+        stock.behaviors.put(1, call -> {
+            if (random.nextDouble() >= 0.1) {
+                stock.ends(Outcome.SUCCESS, ofSeconds(1)).accept(call);
+            }
+        });
+
+        assertThat(share(stock.callFor(3000), 1)).isLessThan(1 / 6.0);
     }
 
     private void hangSometimes(int instance, double probability, boolean isReported) {

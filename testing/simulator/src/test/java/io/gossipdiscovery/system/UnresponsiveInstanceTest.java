@@ -127,6 +127,7 @@ class UnresponsiveInstanceTest {
         assertThat(run.everNamed).isEmpty();
     }
 
+    /** With these seeds, many requests hang or are slow on all instances, at random or in a fixed order. */
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {500255, 502031, 1037489791, 1037489807, 1037489871})
     void hardMixesOfRequestsMoveNoShareEither(long seed) {
