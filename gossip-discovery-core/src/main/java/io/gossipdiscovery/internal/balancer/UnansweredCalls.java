@@ -138,8 +138,7 @@ final class UnansweredCalls {
     /** Returns whether the instance should get a call although it is avoided, so that it can show that it answers. */
     boolean isTrialDue(long ejectionNanos, long nowNanos) {
         long waited = nowNanos - lastNanos;
-        // If the siblings leave over a fifth of their calls unanswered, a healthy instance may well miss several
-        // trials.
+        // If the siblings miss over a fifth of their calls, a healthy instance may well miss several trials.
         double backoff =
                 ejection != null || isNodeSilent ? MAX_BACKOFF : Math.min(MAX_BACKOFF, Math.pow(evidencePerCall(), 2));
         double pause = Math.max(MIN_TRIAL_NANOS, Math.min(backoff * (lastNanos - firstNanos), MAX_TRIAL_NANOS));
