@@ -24,8 +24,8 @@ final class UnansweredCalls {
     /** The pause before a trial call is up to this multiple of the silence until then, in time and in calls to the service. */
     private static final int MAX_BACKOFF = 3;
 
-    private static final long MIN_TRIAL_NANOS = SECONDS.toNanos(1);
-    private static final long MAX_TRIAL_NANOS = SECONDS.toNanos(13);
+    private static final double MIN_TRIAL_NANOS = (double) SECONDS.toNanos(1);
+    private static final double MAX_TRIAL_NANOS = (double) SECONDS.toNanos(13);
     private static final int MIN_TRIAL_CALLS = 10;
     private static final int MAX_TRIAL_CALLS = 100;
 
