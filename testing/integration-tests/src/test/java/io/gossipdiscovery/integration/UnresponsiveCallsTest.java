@@ -98,7 +98,7 @@ class UnresponsiveCallsTest {
         try (Backend good = Backend.plain();
                 Backend bad = Backend.plain()) {
             register(caller, false, bad.port(), good.port());
-            // After a late call in an earlier test, the next round begins at a random instance.
+            // A timeout would count only after a success.
             caller.succeeds("http", "POST", "order");
             caller.succeeds("http", "POST", "order");
             good.arrivals.clear();

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.internal.balancer.Outcome;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.ResponseData;
@@ -15,12 +16,23 @@ final class ResponseOutcome {
 
     private ResponseOutcome() {}
 
-    static Outcome of(@Nullable Request<?> request, @Nullable Object response) {
-        // Spring passes the raw response only if it could not read the status. For a POST, HttpURLConnection does not
-        // wait for the response until then, so that is where it times out.
-        if (response instanceof ClientHttpResponse) {
-            return Outcome.TIMEOUT;
+    /**
+     * Returns the exception behind a call that is reported as a success, or null if there is none. Spring passes the raw
+     * response only if it could not read the status. {@code HttpURLConnection} waits for the response to a POST only then,
+     * and throws the same failure again when it is asked again, without any I/O.
+     */
+    static @Nullable IOException exceptionOf(@Nullable Object response) {
+        try {
+            if (response instanceof ClientHttpResponse raw) {
+                raw.getStatusCode();
+            }
+            return null;
+        } catch (IOException e) {
+            return e;
         }
+    }
+
+    static Outcome of(@Nullable Request<?> request, @Nullable Object response) {
         if (GatewayRequests.isAnsweredByGateway(request)) {
             return Outcome.ABANDONED;
         }
