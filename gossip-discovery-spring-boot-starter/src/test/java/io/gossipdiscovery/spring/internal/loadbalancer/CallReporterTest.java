@@ -15,6 +15,7 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.node.CallingNode;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ class CallReporterTest {
         library.setReadTimeout(readTimeout);
         RestTemplate client = shop.getBean(RestTemplate.class);
         client.setRequestFactory(library);
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", handler);
         server.start();
         try {
