@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.gossipdiscovery</groupId>
         <artifactId>boot3-parent</artifactId>
-        <version>0.3.0</version>
+        <version>0.4.0</version>
         <relativePath>../../parents/boot3/pom.xml</relativePath>
     </parent>
 
