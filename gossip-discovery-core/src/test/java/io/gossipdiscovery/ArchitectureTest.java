@@ -41,6 +41,7 @@ class ArchitectureTest {
             "internal.callbacks",
             "internal.report",
             "internal.catalog",
+            "internal.calls",
             "internal.balancer",
             "internal.transport",
             "internal.swim",
@@ -196,7 +197,7 @@ class ArchitectureTest {
     void theCatalogAndTheBalancerHaveNoClockNoThreadAndNoIo() {
         noClasses()
                 .that()
-                .resideInAnyPackage("..internal.catalog", "..internal.balancer")
+                .resideInAnyPackage("..internal.catalog", "..internal.calls", "..internal.balancer")
                 .should()
                 .callMethodWhere(target(nameMatching("nanoTime|currentTimeMillis|now|random")))
                 .orShould()
@@ -205,6 +206,17 @@ class ArchitectureTest {
                 .orShould()
                 .dependOnClassesThat()
                 .resideOutsideOfPackages("java..", "io.gossipdiscovery..", "org.jspecify..", "org.pcollections")
+                .check(CLASSES);
+    }
+
+    @Test
+    void theBalancerOnlyChooses() {
+        classes()
+                .that()
+                .resideInAPackage("..internal.balancer")
+                .should()
+                .onlyDependOnClassesThat(resideOutsideOfPackage("io.gossipdiscovery..")
+                        .or(resideInAnyPackage("..internal.balancer", "io.gossipdiscovery.model")))
                 .check(CLASSES);
     }
 

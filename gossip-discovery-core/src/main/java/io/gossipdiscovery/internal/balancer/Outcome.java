@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.balancer;
 
-/** How a {@link Call} has ended. */
+/** How a call has ended. */
 public enum Outcome {
     /** The instance has done the work, as with HTTP status 2xx. */
     SUCCESS,
@@ -14,20 +14,22 @@ public enum Outcome {
     CLIENT_ERROR,
     /** The instance has answered with an error such as HTTP status 500, or the call broke off. */
     ERROR,
-    /** An {@link #ERROR} with a status from 502 to 504, which may come from a proxy in the instance's place. */
+    /** An {@link #ERROR} with the status 503, which may come from a proxy in the instance's place. */
     UNAVAILABLE,
+    /** An {@link #ERROR} with the status 502 or 504, which probably comes from such a proxy. */
+    BAD_GATEWAY,
 
     /** The caller has stopped waiting, because of a timeout. */
     TIMEOUT,
 
     /**
      * The call was cancelled, probably by a time limiter. It counts as a {@link #TIMEOUT}, or as {@link #ABANDONED} if
-     * it ran for less than half the typical call duration.
+     * it ran for less than the usual duration of a call.
      */
     CANCELLED,
     /**
      * The calling application cancelled the call for its own reasons, for example because its own
-     * client disconnected, or answered it in the instance's place. Unless the call was already hanging, it is no
+     * client disconnected, or answered it in the instance's place. Unless the call was already late, it is no
      * evidence either way. It causes no failover.
      */
     ABANDONED;
@@ -35,7 +37,7 @@ public enum Outcome {
     /** Returns the outcome that an HTTP status stands for. */
     public static Outcome ofHttpStatus(int status) {
         if (status >= 500) {
-            return status >= 502 && status <= 504 ? UNAVAILABLE : ERROR;
+            return status == 503 ? UNAVAILABLE : status == 502 || status == 504 ? BAD_GATEWAY : ERROR;
         }
         if (status >= 400) {
             return CLIENT_ERROR;
@@ -48,7 +50,12 @@ public enum Outcome {
      * moves to instances of a lower priority.
      */
     public boolean isFault() {
-        return this == ERROR || this == UNAVAILABLE || this == TIMEOUT;
+        return this == ERROR || mayBeOfProxy() || this == TIMEOUT;
+    }
+
+    /** Returns whether a proxy may have sent the response, so that it does not show that the instance runs. */
+    public boolean mayBeOfProxy() {
+        return this == UNAVAILABLE || this == BAD_GATEWAY;
     }
 
     public boolean isUnanswered() {

@@ -5,10 +5,9 @@ import java.time.Duration;
 /**
  * The evidence on which a {@link Balancer} moves calls.
  *
- * @param judgesStatuses whether an error, a redirect or a broken connection counts against an instance
+ * @param judgesStatuses whether a quick error, a 4xx or a redirect counts like a late call
  * @param isAdaptive false for strict round robin, which skips only ejected instances
- * @param avoidsUnresponsive whether an unresponsive instance hands over its turns at once, and not only as its timeouts
- *     or its backlog raise a suspicion
+ * @param avoidsUnresponsive whether an overdue ping takes away the turns of an instance, before its calls are late
  * @param ejectionTime the longest time for which an instance is ejected after a failed connection, until it gets a trial
  *     call. Zero disables ejection
  */

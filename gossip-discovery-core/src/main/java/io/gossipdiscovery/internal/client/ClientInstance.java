@@ -2,8 +2,8 @@ package io.gossipdiscovery.internal.client;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.internal.balancer.AnswerTracker;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.CalledServices;
 import io.gossipdiscovery.internal.catalog.UnconfirmedInstances;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.NodeId;
@@ -53,7 +53,7 @@ final class ClientInstance {
     }
 
     /** A refusal is final, because whatever opens the port later is another process. */
-    boolean needsCheck(AnswerTracker calls, long nowNanos) {
+    boolean needsCheck(CalledServices calls, long nowNanos) {
         return isDoubted()
                 && entry.isUp()
                 && entry.instance().canBeProbed()
@@ -63,7 +63,7 @@ final class ClientInstance {
                         || (port == Result.ACCEPTED && failsCalls(calls, nowNanos)));
     }
 
-    private boolean failsCalls(AnswerTracker calls, long nowNanos) {
+    private boolean failsCalls(CalledServices calls, long nowNanos) {
         return calls.of(entry.instance().service()).anyMatch(it -> it.isFailing(Target.of(entry.instance()), nowNanos));
     }
 
@@ -83,7 +83,7 @@ final class ClientInstance {
      *
      * @param isTrusted whether the seed's doubt counts, because it is in contact with the running cluster
      */
-    Optional<CatalogEntry> decide(boolean isTrusted, AnswerTracker calls, long nowNanos) {
+    Optional<CatalogEntry> decide(boolean isTrusted, CalledServices calls, long nowNanos) {
         if (!isDoubted()) {
             port = null;
             wasSilent = false;

@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.node;
 
-import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
@@ -85,7 +85,7 @@ public final class CatalogDriver implements MemberListener {
     }
 
     /** Returns the callers on this node. Any thread may change the list. */
-    public List<Caller> callers() {
+    public List<ServiceCalls<?>> callers() {
         return keeper.callers();
     }
 

@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.Call;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.Instance;
@@ -44,29 +43,13 @@ class UnconfirmedInstancesTest {
     private final Map<String, Result> ports = new HashMap<>();
     private long now = Long.MAX_VALUE - 5;
     private int checks;
-    private final Balancer<Target> calls = new Balancer<Target>(it -> it, any -> "", Rules.DEFAULT, () -> 0.5);
-    private Long calledNanos;
+    private final ServiceCalls<Target> calls =
+            new ServiceCalls<>("Orders", it -> it, any -> "", Rules.DEFAULT, () -> 0.5);
     private boolean isCalling = true;
 
     UnconfirmedInstancesTest() {
         members.put(1, member(1, MemberStatus.ALIVE, List.of()));
-        keeper.callers().add(new Caller() {
-            @Override
-            public String service() {
-                return "Orders";
-            }
-
-            @Override
-            public boolean isActive(long nowNanos) {
-                return calledNanos != null
-                        && nowNanos - calledNanos < Duration.ofSeconds(30).toNanos();
-            }
-
-            @Override
-            public Balancer<?> balancer() {
-                return calls;
-            }
-        });
+        keeper.callers().add(calls);
     }
 
     @Test
@@ -696,7 +679,7 @@ class UnconfirmedInstancesTest {
             now += step.toNanos();
             keeper.lookups().advance(now);
             if (isCalling) {
-                calledNanos = now;
+                calls.markCalled(now);
             }
             List<PortCheckScheduler.Check> due;
             while (!(due = keeper.advance(now)).isEmpty()) {

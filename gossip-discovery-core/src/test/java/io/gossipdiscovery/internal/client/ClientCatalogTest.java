@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.internal.balancer.AnswerTracker;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.Call;
+import io.gossipdiscovery.internal.calls.CalledServices;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.UnconfirmedInstances;
 import io.gossipdiscovery.internal.report.answers.CatalogUpdate;
@@ -46,9 +45,10 @@ class ClientCatalogTest {
 
     private static final Seed CUT_OFF = new Seed(OLD.id, false, false);
 
-    private final Balancer<Target> balancer = new Balancer<Target>(it -> it, any -> "", Rules.DEFAULT, () -> 0.5);
-    private final AnswerTracker calls =
-            new AnswerTracker(List.of(Caller.of("odd", balancer), Caller.of("even", balancer)), nanos -> {});
+    private final List<ServiceCalls<Target>> balancers = Stream.of("even", "odd")
+            .map(name -> new ServiceCalls<Target>(name, it -> it, any -> "", Rules.DEFAULT, () -> 0.5))
+            .toList();
+    private final CalledServices calls = new CalledServices(List.copyOf(balancers), nanos -> {});
 
     /** How the client's own connections to some machines end. The others accept them. */
     private final Map<Integer, Result> ports = new HashMap<>();
@@ -182,12 +182,12 @@ class ClientCatalogTest {
     void aNewProcessAtAnAddressIsNotBlamedForTheSilenceOfTheOldOne() {
         answer(OLD, 1, 3);
         start(3).end(ConnectionFailure.REFUSED, nowNanos);
-        assertThat(balancer.isFailing(target(3), nowNanos)).isTrue();
+        assertThat(balancers.get(1).isFailing(target(3), nowNanos)).isTrue();
 
         changes.put(3, it -> new CatalogEntry(node(3, 2), it.instance(), InstanceState.UP, true, false, false));
         answer(OLD, 1, 3);
 
-        assertThat(balancer.isFailing(target(3), nowNanos)).isFalse();
+        assertThat(balancers.get(1).isFailing(target(3), nowNanos)).isFalse();
     }
 
     @Test
@@ -377,7 +377,7 @@ class ClientCatalogTest {
     }
 
     private Call<Target> start(int number) {
-        return balancer.start(target(number), Call.Listener.NONE, nowNanos);
+        return balancers.get(number % 2).start(target(number), Call.Listener.NONE, nowNanos);
     }
 
     private static Target target(int machine) {

@@ -8,14 +8,13 @@ import io.gossipdiscovery.calls.internal.NodeCalls;
 import io.gossipdiscovery.calls.internal.balancer.CallWindow;
 import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.MissingServiceTracker.Found;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Node;
-import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -275,7 +274,7 @@ final class Cluster implements AutoCloseable {
             call.accept(System.nanoTime() - age * pause.toNanos());
         }
         calls.scheduleAtFixedRate(() -> call.accept(System.nanoTime()), 0, pause.toMillis(), TimeUnit.MILLISECONDS);
-        members.get(id).callers().add(new NamedBalancer(service, balancer));
+        members.get(id).callers().add(new NamedBalancer(balancer).attach());
     }
 
     /**
@@ -302,24 +301,18 @@ final class Cluster implements AutoCloseable {
             age -= (long) (pause * (1 + 0.2 * Math.sin(age / 2e3 / pause)));
         }
         calls.scheduleAtFixedRate(() -> call.accept(System.nanoTime()), 0, pause, TimeUnit.NANOSECONDS);
-        members.get(id).callers().add(new NamedBalancer(service, balancer));
+        members.get(id).callers().add(new NamedBalancer(balancer).attach());
     }
 
     void callWithoutCounting(String id, String service) {
-        members.get(id).callers().add(new PlainCaller(service));
+        members.get(id).callers().add(plainCaller(service));
     }
 
     /** Calls a service as Spring's own load balancer does, without counting. */
-    private record PlainCaller(String service) implements Caller {
-        @Override
-        public boolean isActive(long nowNanos) {
-            return true;
-        }
-
-        @Override
-        public Balancer<?> balancer() {
-            return new Balancer<Target>(it -> it, any -> "", Rules.DEFAULT, () -> 0.5);
-        }
+    private static ServiceCalls<?> plainCaller(String service) {
+        ServiceCalls<Target> calls = new ServiceCalls<>(service, it -> it, any -> "", Rules.DEFAULT, () -> 0.5);
+        calls.markCalled(Long.MAX_VALUE / 2); // later than any time in a test, so that it stays active
+        return calls;
     }
 
     /** Lets an instance serve ten requests a second, until the cluster is closed. */
@@ -333,7 +326,7 @@ final class Cluster implements AutoCloseable {
         PriorityBalancer<CatalogEntry> balancer = newBalancer(id, service);
         long now = System.nanoTime();
         balancer.start(balancer.pick(List.of(), now).orElseThrow(), now);
-        members.get(id).callers().add(new NamedBalancer(service, balancer));
+        members.get(id).callers().add(new NamedBalancer(balancer).attach());
     }
 
     private PriorityBalancer<CatalogEntry> newBalancer(String id, String service) {
@@ -341,7 +334,7 @@ final class Cluster implements AutoCloseable {
         await(node -> member.catalog().all(service).size()
                 == node.catalog().all(service).size());
         PriorityBalancer<CatalogEntry> balancer = new PriorityBalancer<>(
-                it -> Target.of(it.instance()), Math::random, new Rules(true, false, true, Duration.ZERO));
+                service, it -> Target.of(it.instance()), Math::random, new Rules(true, false, true, Duration.ZERO));
         balancer.update(member.select(service).candidates(), System.nanoTime());
         return balancer;
     }

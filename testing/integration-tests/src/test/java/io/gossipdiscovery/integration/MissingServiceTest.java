@@ -5,10 +5,10 @@ import static io.gossipdiscovery.integration.Http.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossipdiscovery.internal.calls.MissingServiceTracker;
+import io.gossipdiscovery.internal.calls.MissingServiceTracker.Found;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Node;
-import io.gossipdiscovery.internal.report.problems.MissingServiceTracker;
-import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.spring.node.GossipNode;

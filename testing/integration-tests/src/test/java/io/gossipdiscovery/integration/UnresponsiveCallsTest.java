@@ -143,7 +143,6 @@ class UnresponsiveCallsTest {
             Callable<Boolean> hasAnswered = () -> node(caller)
                     .discovery()
                     .callers()
-                    .answers()
                     .of(SERVICE)
                     .anyMatch(it -> it.hasSucceededSince(new Target("127.0.0.1", only.port()), start));
 

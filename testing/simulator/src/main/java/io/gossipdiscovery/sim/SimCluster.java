@@ -1,7 +1,7 @@
 package io.gossipdiscovery.sim;
 
 import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.balancer.AnswerTracker;
+import io.gossipdiscovery.internal.calls.CalledServices;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -181,15 +181,16 @@ public final class SimCluster {
     }
 
     /** Lets a node probe the members that leave its calls unanswered. The calls use the time of {@link #now}. */
-    public void sweep(int node, Catalog catalog, AnswerTracker calls) {
+    public void sweep(int node, Catalog catalog, CalledServices calls) {
         command(
                 node,
                 "probe on demand",
-                (it, now) -> calls.sweep(
-                        catalog,
-                        silent -> it.probeOnDemand(now, silent),
-                        entry -> it.replyOf(now, entry.node().address()),
-                        now().toNanos()));
+                (it, now) -> calls.pings()
+                        .run(
+                                catalog,
+                                silent -> it.probeOnDemand(now, silent),
+                                entry -> it.replyOf(now, entry.node().address()),
+                                now().toNanos()));
     }
 
     /** Lets a node check another one now. */

@@ -4,11 +4,11 @@ import io.gossipdiscovery.calls.Rule.Wish;
 import io.gossipdiscovery.calls.internal.balancer.CandidateSubset;
 import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.catalog.Selection;
-import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.Call;
 import io.gossipdiscovery.internal.catalog.PriorityOrder;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
@@ -100,7 +100,10 @@ interface Client {
             this.zone = zone;
             this.timeline = timeline;
             balancer = new PriorityBalancer<>(
-                    Endpoint::target, dice::fraction, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
+                    "stock",
+                    Endpoint::target,
+                    dice::fraction,
+                    new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
         }
 
         @Override

@@ -26,6 +26,18 @@ sealed interface Condition {
     /** A caller makes this many calls at once. The average rate stays the same. */
     record Bursts(int size) implements Condition {}
 
+    /** The requests come in a fixed order, in which the first of each period takes this many times as long. */
+    record FixedOrder(int period, double factor) implements Condition {}
+
+    /** The caller has this many threads, which wait for each answer. It makes no call while they all wait. */
+    record WaitingThreads(int threads) implements Condition {}
+
+    /** The caller has this many connections. While all are in use, a call fails after its instance has been chosen. */
+    record ConnectionPool(int connections) implements Condition {}
+
+    /** The caller stands still for some seconds in each period, so it sends calls and reads answers only afterwards. */
+    record CallerPauses(double seconds, double period) implements Condition {}
+
     /** Conditions that follow each other. After the last phase, the service is healthy. */
     record History(List<Phase> phases) implements Condition {
         @Override
@@ -67,8 +79,16 @@ sealed interface Condition {
         if (this instanceof LongRequests it && request.luck() < it.share) {
             return it.factor;
         }
+        if (this instanceof FixedOrder it && request.number() % it.period == 0) {
+            return it.factor;
+        }
         double now = request.time();
         return this instanceof SlowDatabase it && now >= it.from && now < it.to ? it.factor : 1;
+    }
+
+    /** Returns the first time, from the given one on, at which the caller runs. */
+    default double whenCallerRuns(double time) {
+        return this instanceof CallerPauses it ? time + Math.max(0, it.seconds - time % it.period) : time;
     }
 
     default double maxSlowness() {

@@ -28,6 +28,9 @@ sealed interface Fault {
     /** A sick instance needs this many times as long for its work. */
     record Slow(double factor) implements Fault {}
 
+    /** A sick instance needs this many times as long, and then answers with 500. */
+    record SlowErrors(double factor) implements Fault {}
+
     /** A sick instance stands still for some seconds in each period. */
     record Pauses(double seconds, double period) implements Fault {}
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Compares the balancers of the starter and of the calls module with round robin and with release
- * 0.2.0, for each {@link Kind}.
+ * 0.3.0, for each {@link Kind}.
  *
  * <p>{@code -Dsim.kinds.first=1001} and {@code -Dsim.kinds.count=20} select other seeds. Tune a
  * balancer on those, so that the default seeds remain an independent check. The figures of a release
@@ -40,6 +41,9 @@ class GeneratedKindsTest {
 
     /** The points by which the mean of a kind may exceed that of a control. */
     private static final double TOLERATED_EXCESS = 2;
+
+    /** The points by which the mean of all kinds may exceed that of the release. */
+    private static final double TOLERATED_MEAN_EXCESS = 0.5;
 
     /** A case is bad if it exceeds round robin by more than this many points. */
     private static final double BAD_EXCESS = 5;
@@ -81,6 +85,16 @@ class GeneratedKindsTest {
         assertSoftly(softly -> {
             for (Row row : rows) {
                 assertNotWorse(softly, row.kind, row.means(), released);
+            }
+            List<Means> now = rows.stream().map(Row::means).toList();
+            for (ToDoubleFunction<Means> figure : List.<ToDoubleFunction<Means>>of(Means::starter, Means::module)) {
+                released.values().stream()
+                        .mapToDouble(figure)
+                        .average()
+                        .ifPresent(before -> softly.assertThat(
+                                        now.stream().mapToDouble(figure).sum() / now.size())
+                                .as("the mean of all kinds")
+                                .isLessThanOrEqualTo(before + TOLERATED_MEAN_EXCESS));
             }
             int tolerated = (int) (rows.size() * COUNT * TOLERATED_BAD_PERCENT / 100);
             softly.assertThat(badOfStarter.size())

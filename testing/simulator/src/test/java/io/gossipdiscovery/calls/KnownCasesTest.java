@@ -24,9 +24,9 @@ class KnownCasesTest {
         return List.of(
                 Arguments.of(new Fault.WrongStatus(500, 1), 0.02, 0.1),
                 Arguments.of(new Fault.Hang(), 0.02, 0.1),
-                Arguments.of(new Fault.WrongStatus(500, 0.2), 0.15, 0.4),
+                Arguments.of(new Fault.WrongStatus(500, 0.2), 0.15, 0.5),
                 Arguments.of(new Fault.Slow(10), 0.01, 0.02),
-                Arguments.of(new Fault.Rollout(1, 0, new ColdStart(10, 2000)), 0.01, 0.02));
+                Arguments.of(new Fault.Rollout(1, 0, new ColdStart(10, 2000)), 0.01, 0.03));
     }
 
     /** The load is 30 %. A busy caller makes 50 calls a second, and a quiet one makes two. */

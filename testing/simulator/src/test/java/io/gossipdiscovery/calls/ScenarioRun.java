@@ -7,6 +7,8 @@ import io.gossipdiscovery.calls.Server.Answer;
 import io.gossipdiscovery.internal.balancer.Target;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
 
 /** Runs a {@link Scenario} once with one kind of balancer, and adds the result to a tally. */
 final class ScenarioRun {
@@ -18,6 +20,9 @@ final class ScenarioRun {
     private final List<Policy> balancers = new ArrayList<>();
     private final List<Target> accusedBefore = new ArrayList<>();
     private int processes;
+
+    /** When each call that still waits will end. */
+    private final Queue<Double> waiting = new PriorityQueue<>();
 
     /** Runs with the same number have the same requests, whatever the balancer is. */
     ScenarioRun(Scenario scenario, int number, Policy.Factory factory, Tally tally) {
@@ -67,6 +72,7 @@ final class ScenarioRun {
         }
         List<Target> accused = takeAccused();
         tally.runs++;
+        tally.alertingRuns += balancers.stream().anyMatch(Policy::hasAlerted) ? 1 : 0;
         tally.accusingRuns += accused.isEmpty() && accusedBefore.isEmpty() ? 0 : 1;
         tally.namingRuns += accused.contains(servers.get(0).target()) ? 1 : 0;
     }
@@ -105,20 +111,35 @@ final class ScenarioRun {
     }
 
     private void call(Request request) {
+        while (!waiting.isEmpty() && waiting.element() <= request.time()) {
+            waiting.remove();
+        }
+        if (scenario.condition() instanceof Condition.WaitingThreads it && waiting.size() >= it.threads()) {
+            return;
+        }
         Policy.Choice choice = balancers.get(request.caller()).choose();
+        if (scenario.condition() instanceof Condition.ConnectionPool it && waiting.size() >= it.connections()) {
+            choice.onEnd().ifPresent(end -> end.accept(new Ending.NoConnectionFree()));
+            count(request, choice, false);
+            return;
+        }
         Answer answer = choice.server().answer(request);
         double deadline = request.time() + scenario.traffic().timeout();
         boolean isLate = answer.time() > deadline;
         boolean isReported =
                 request.isReported() && (!isLate || scenario.traffic().reportsTimeouts());
+        double end = scenario.condition().whenCallerRuns(Math.min(answer.time(), deadline));
+        waiting.add(end);
         if (isReported && choice.onEnd().isPresent()) {
             Ending ending = isLate ? new Ending.Timeout() : endingOf(answer);
-            timeline.at(
-                    Math.min(answer.time(), deadline),
-                    () -> choice.onEnd().get().accept(ending));
+            timeline.at(end, () -> choice.onEnd().get().accept(ending));
         }
+        count(request, choice, !isLate && answer.isRight());
+    }
+
+    private void count(Request request, Policy.Choice choice, boolean isGood) {
         if (request.time() >= scenario.measuredFrom()) {
-            tally.count(!isLate && answer.isRight());
+            tally.count(isGood);
             tally.callsByPosition.merge(choice.server().position(), 1, Integer::sum);
             tally.callsToFirst += choice.server() == servers.get(0) ? 1 : 0;
         }

@@ -151,6 +151,9 @@ final class Server {
         if (isQueueFull(now)) {
             return new Answer(503, awake + AT_ONCE, false);
         }
+        if (fault instanceof Fault.SlowErrors errors) {
+            return new Answer(500, work(request, awake, errors.factor()).time(), false);
+        }
         double slowness = fault instanceof Fault.Slow slow ? slow.factor() : 1;
         return work(request, awake, slowness * condition.slowness(request));
     }

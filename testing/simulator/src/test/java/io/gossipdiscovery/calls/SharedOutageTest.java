@@ -41,7 +41,7 @@ class SharedOutageTest {
     private static int lost(int run, double rate, int outage) {
         Dice dice = new Dice(run);
         PriorityBalancer<String> balancer = new PriorityBalancer<>(
-                it -> new Target(it, 80), dice::fraction, new Rules(true, true, true, Duration.ZERO));
+                "stock", it -> new Target(it, 80), dice::fraction, new Rules(true, true, true, Duration.ZERO));
         balancer.update(
                 Stream.of("recovers", "broken")
                         .map(it -> Candidate.of(it, Priority.HEALTHY))

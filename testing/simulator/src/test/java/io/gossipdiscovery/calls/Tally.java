@@ -20,6 +20,9 @@ final class Tally {
     /** The runs in which some caller reported the first instance after the incident had begun. */
     int namingRuns;
 
+    /** The runs in which some caller reported an unresponsive instance or an outage, which raises an alert at once. */
+    int alertingRuns;
+
     /** The calls for which the load balancer had no instance, although the control had one. */
     long withoutInstance;
 
@@ -36,6 +39,10 @@ final class Tally {
 
     double failedPercent() {
         return 100.0 * failedCalls / calls;
+    }
+
+    double percentToFirst() {
+        return 100.0 * callsToFirst / calls;
     }
 
     double standbyPercent() {

@@ -5,12 +5,11 @@ import io.gossipdiscovery.calls.internal.NamedBalancer;
 import io.gossipdiscovery.calls.internal.balancer.CallWindow;
 import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.calls.internal.metrics.ServedRequests.Failure;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.Call;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.routing.Candidate;
@@ -27,7 +26,7 @@ final class Replica {
     final Member member;
     final Instance instance;
     final LocalCalls calls;
-    final List<NamedBalancer> balancers = new ArrayList<>();
+    final List<ServiceCalls<?>> balancers = new ArrayList<>();
 
     /** The application that it calls, or empty at the end of the chain. */
     final String callee;
@@ -60,16 +59,10 @@ final class Replica {
     private final Chain chain;
     private final PriorityBalancer<Replica> balancer;
 
-    private record UncountedCaller(String service) implements Caller {
-        @Override
-        public boolean isActive(long nowNanos) {
-            return true;
-        }
-
-        @Override
-        public Balancer<?> balancer() {
-            return new Balancer<Target>(it -> it, any -> "", Rules.DEFAULT, () -> 0.5);
-        }
+    private static ServiceCalls<?> plainCaller(String service) {
+        ServiceCalls<Target> calls = new ServiceCalls<>(service, it -> it, any -> "", Rules.DEFAULT, () -> 0.5);
+        calls.markCalled(Long.MAX_VALUE / 2); // later than any time in a test, so that it stays active
+        return calls;
     }
 
     Replica(Chain chain, Member member, String callee) {
@@ -78,11 +71,12 @@ final class Replica {
         this.callee = callee;
         instance = member.instances().get(0);
         balancer = new PriorityBalancer<>(
+                callee,
                 it -> Target.of(it.instance),
                 chain.random.split()::nextDouble,
                 new Rules(true, chain.isAdaptive, true, Duration.ZERO));
-        balancers.add(new NamedBalancer(callee, balancer));
-        calls = new LocalCalls(chain.countsCalls ? balancers : List.of(new UncountedCaller(callee)));
+        balancers.add(new NamedBalancer(balancer).attach());
+        calls = new LocalCalls(chain.countsCalls ? balancers : List.of(plainCaller(callee)));
     }
 
     void setCandidates(List<Replica> all) {

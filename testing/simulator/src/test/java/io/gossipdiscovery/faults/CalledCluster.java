@@ -1,12 +1,12 @@
 package io.gossipdiscovery.faults;
 
-import io.gossipdiscovery.internal.balancer.AnswerTracker;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.RoundRobin;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.Call;
+import io.gossipdiscovery.internal.calls.CalledServices;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.sim.SimCluster;
@@ -105,7 +105,7 @@ final class CalledCluster {
     final class Caller {
         final int node;
         private final Router router = Router.create().forListing();
-        private final AnswerTracker answers = new AnswerTracker(new ArrayList<>(), this::sweepIn);
+        private final CalledServices answers = new CalledServices(new ArrayList<>(), this::sweepIn);
 
         private Caller(int node) {
             this.node = node;
@@ -120,9 +120,9 @@ final class CalledCluster {
         }
 
         private void begin(String service, double perSecond, Duration latency) {
-            Balancer<Instance> balancer =
-                    new Balancer<>(Target::of, any -> "", Rules.DEFAULT, new SplittableRandom(node)::nextDouble);
-            answers.add(io.gossipdiscovery.internal.balancer.Caller.of(service, balancer));
+            ServiceCalls<Instance> balancer = new ServiceCalls<>(
+                    service, Target::of, any -> "", Rules.DEFAULT, new SplittableRandom(node)::nextDouble);
+            answers.add(balancer);
             callSoon(
                     service,
                     balancer,
@@ -134,7 +134,7 @@ final class CalledCluster {
 
         private void callSoon(
                 String service,
-                Balancer<Instance> balancer,
+                ServiceCalls<Instance> balancer,
                 double perSecond,
                 Duration latency,
                 SplittableRandom own,
@@ -153,7 +153,7 @@ final class CalledCluster {
             });
         }
 
-        private void call(Balancer<Instance> balancer, Instance instance, Duration latency) {
+        private void call(ServiceCalls<Instance> balancer, Instance instance, Duration latency) {
             Optional<Call<Instance>> call = reportsCalls
                     ? Optional.of(balancer.start(
                             instance, Call.Listener.NONE, cluster.now().toNanos()))

@@ -5,11 +5,11 @@ import io.gossipdiscovery.calls.Workers;
 import io.gossipdiscovery.calls.internal.NamedBalancer;
 import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.catalog.Selection;
-import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.Call;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.sim.network.LinkQuality;
@@ -224,9 +224,12 @@ final class BusyServiceRun {
             this.process = process;
             this.dice = dice;
             balancer = new PriorityBalancer<>(
-                    it -> it, dice.split()::fraction, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
+                    Platform.ORDERS,
+                    it -> it,
+                    dice.split()::fraction,
+                    new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
             roundRobin = new RoundRobinCaller(process, Platform.ORDERS);
-            process.answers.add(policy == Policy.BALANCER ? new NamedBalancer(Platform.ORDERS, balancer) : roundRobin);
+            process.answers.add(policy == Policy.BALANCER ? new NamedBalancer(balancer).attach() : roundRobin.balancer);
         }
 
         Selection selection() {

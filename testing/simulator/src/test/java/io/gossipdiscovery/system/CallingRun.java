@@ -4,7 +4,7 @@ import io.gossipdiscovery.calls.Dice;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
-import io.gossipdiscovery.internal.balancer.Unresponsive;
+import io.gossipdiscovery.internal.calls.Unresponsive;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,9 +60,9 @@ final class CallingRun {
                 .toList();
         process = world.platform.startProvider("shop");
         caller = new RoundRobinCaller(process, Platform.ORDERS);
-        process.answers.add(caller);
+        process.answers.add(caller.balancer);
         process.every(1000, () -> everReported.addAll(caller.reported));
-        process.every(1000, () -> everNamed.addAll(caller.balancer().faults().keySet()));
+        process.every(1000, () -> everNamed.addAll(caller.balancer.faults().keySet()));
         world.cluster.runFor(Duration.ofSeconds(20));
     }
 

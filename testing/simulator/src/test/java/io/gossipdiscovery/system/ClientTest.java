@@ -2,14 +2,12 @@ package io.gossipdiscovery.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.balancer.AnswerTracker;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.balancer.Outcome;
-import io.gossipdiscovery.internal.balancer.RoundRobin;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.Call;
+import io.gossipdiscovery.internal.calls.CalledServices;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.internal.client.ClientCatalog;
 import io.gossipdiscovery.internal.node.CatalogServer;
 import io.gossipdiscovery.internal.report.answers.ReadOnlyRequest;
@@ -113,12 +111,10 @@ class ClientTest {
         final NodeProcess seed;
         final ClientCatalog client;
 
-        private final Balancer<Instance> balancer =
-                new Balancer<>(Target::of, any -> "", Rules.DEFAULT, new SplittableRandom(1)::nextDouble);
-        private final AnswerTracker calls =
-                new AnswerTracker(List.of(Caller.of(Platform.ORDERS, balancer)), nanos -> {});
+        private final ServiceCalls<Instance> balancer = new ServiceCalls<>(
+                Platform.ORDERS, Target::of, any -> "", Rules.DEFAULT, new SplittableRandom(1)::nextDouble);
+        private final CalledServices calls = new CalledServices(List.of(balancer), nanos -> {});
         private final CatalogServer server;
-        private final RoundRobin turn = new RoundRobin(new SplittableRandom(2)::nextDouble);
 
         Run(long number, int instances) {
             world = new World(number);
@@ -156,7 +152,7 @@ class ClientTest {
                 check.run();
                 if (!listed().isEmpty()) {
                     long now = seed.nanoTime();
-                    Instance called = balancer.pick(listed(), turn, List.of(), now);
+                    Instance called = balancer.pick(listed(), now);
                     Call<Instance> call = balancer.start(called, Call.Listener.NONE, now);
                     if (world.cluster
                             .node(SimAddresses.node(

@@ -96,7 +96,7 @@ class DefaultStaticStabilityTest {
                     .toList();
             process = world.platform.startProvider("shop");
             caller = new RoundRobinCaller(process, Platform.ORDERS);
-            process.answers.add(caller);
+            process.answers.add(caller.balancer);
             world.cluster.runFor(Duration.ofSeconds(45));
         }
 

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.system;
 
 import io.gossipdiscovery.diagnostics.JoinStatus;
-import io.gossipdiscovery.internal.balancer.AnswerTracker;
-import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.calls.CalledServices;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.catalog.records.MemberListener;
@@ -42,7 +42,7 @@ final class NodeProcess implements CatalogDriver.Host {
 
     private final SimNode node;
     private final CatalogDriver driver = new CatalogDriver(this);
-    final AnswerTracker answers = new AnswerTracker(driver.callers(), this::sweepIn);
+    final CalledServices answers = new CalledServices(driver.callers(), this::sweepIn);
     private final List<Runnable> missed = new ArrayList<>();
     private final int[] firstSeeds;
 
@@ -146,7 +146,7 @@ final class NodeProcess implements CatalogDriver.Host {
         schedule((nanos + 999_999) / 1_000_000, () -> world.cluster.sweep(index, catalog(), answers));
     }
 
-    List<Caller> callers() {
+    List<ServiceCalls<?>> callers() {
         return driver.callers();
     }
 

@@ -63,7 +63,7 @@ class OpenPortTest {
         Stream.generate(() -> "ledger").limit(world.pick(List.of(0, 1, 5, 20))).forEach(world.platform::startProvider);
         NodeProcess process = world.platform.startProvider("shop");
         RoundRobinCaller caller = new RoundRobinCaller(process, Platform.ORDERS);
-        process.answers.add(caller);
+        process.answers.add(caller.balancer);
         return caller;
     }
 }

@@ -5,10 +5,10 @@ import io.gossipdiscovery.calls.internal.NamedBalancer;
 import io.gossipdiscovery.calls.internal.balancer.CallWindow;
 import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.catalog.Selection;
-import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.Call;
 import io.gossipdiscovery.internal.report.history.History;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import io.gossipdiscovery.model.InstanceStatus;
@@ -292,22 +292,27 @@ final class Pod {
         final List<Attempt> log = new ArrayList<>();
         final List<Duration> running = new ArrayList<>();
         private final Application callee;
-        private final PriorityBalancer<Target> balancer = new PriorityBalancer<>(
-                it -> it, world.random.split()::nextDouble, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
+        private final PriorityBalancer<Target> balancer;
         private @Nullable Selection selection;
         private boolean usesFallback;
 
         Client(Application callee) {
             this.callee = callee;
             attempts.put(callee.name, log);
-            process.callers().add(new NamedBalancer(callee.name, balancer, () -> usesFallback));
+            balancer = new PriorityBalancer<>(
+                    callee.name,
+                    it -> it,
+                    world.random.split()::nextDouble,
+                    new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
+            process.callers().add(new NamedBalancer(balancer, () -> usesFallback).attach());
         }
 
         void call(Dependency dependency, List<Target> tried, Reply reply) {
             Duration start = world.now();
             Target target = pick(tried).orElse(null);
             if (target == null) {
-                balancer.foundNoInstance(start.toNanos());
+                balancer.engine().foundNoInstance(start.toNanos());
+                balancer.countNoInstance(start.toNanos());
                 log.add(new Attempt(start, start, shop.causeIn(callee), false, false));
                 in(World.ROUND_TRIP, () -> reply.accept(shop.causeIn(callee)));
                 return;

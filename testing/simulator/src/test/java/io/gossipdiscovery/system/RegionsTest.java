@@ -87,7 +87,7 @@ class RegionsTest {
             NodeProcess process =
                     world.platform.startProvider(service, it -> it.withMetadata(NodeMetadata.ZONE, region));
             RoundRobinCaller caller = new RoundRobinCaller(process, Platform.ORDERS);
-            process.answers.add(caller);
+            process.answers.add(caller.balancer);
             if (!service.equals(Platform.ORDERS)) {
                 process.every(1000, caller::call); // a node checks the ports of a service more often if it calls it
             }

@@ -1,14 +1,12 @@
 package io.gossipdiscovery.system;
 
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
-import io.gossipdiscovery.internal.balancer.RoundRobin;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
-import io.gossipdiscovery.internal.balancer.Unresponsive;
+import io.gossipdiscovery.internal.calls.Call;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
+import io.gossipdiscovery.internal.calls.Unresponsive;
 import io.gossipdiscovery.internal.catalog.Router;
 import java.time.Duration;
 import java.util.List;
@@ -16,13 +14,13 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /** Calls one service as the starter does by default: by round robin over the instances that answer, and without a retry. */
-final class RoundRobinCaller implements Caller {
+final class RoundRobinCaller {
     /** A service counts as called for this time after each call. */
     static final Duration ACTIVE = Duration.ofSeconds(30);
 
     private static final long REVIEW_MILLIS = 5000;
 
-    private final Balancer<Program> balancer;
+    final ServiceCalls<Program> balancer;
 
     /** The instances that the node would announce as unresponsive. */
     List<Unresponsive> reported = List.of();
@@ -31,17 +29,19 @@ final class RoundRobinCaller implements Caller {
     private final String service;
     private final Router router = Router.create().forListing();
 
-    private final RoundRobin turn = new RoundRobin(new SplittableRandom(0)::nextDouble);
-
     RoundRobinCaller(NodeProcess process, String service) {
         this.process = process;
         this.service = service;
-        balancer = new Balancer<>(
+        balancer = new ServiceCalls<>(
+                service,
                 it -> Target.of(it.instance),
                 any -> "",
                 Rules.DEFAULT,
                 new SplittableRandom(process.index)::nextDouble);
-        process.every(REVIEW_MILLIS, () -> reported = process.answers.review(process.catalog(), process.nanoTime()));
+        process.every(REVIEW_MILLIS, () -> {
+            process.answers.review(process.catalog(), null, process.nanoTime());
+            reported = process.answers.unresponsive();
+        });
     }
 
     /** Returns what {@code DiscoveryClient} would list, which is not a call. */
@@ -55,9 +55,7 @@ final class RoundRobinCaller implements Caller {
     Optional<Program> choose() {
         balancer.markCalled(process.nanoTime());
         List<Program> listed = list();
-        return listed.isEmpty()
-                ? Optional.empty()
-                : Optional.of(balancer.pick(listed, turn, List.of(), process.nanoTime()));
+        return listed.isEmpty() ? Optional.empty() : Optional.of(balancer.pick(listed, process.nanoTime()));
     }
 
     /** Makes a call. Returns the program that has served it, or empty if the call has failed. */
@@ -81,15 +79,5 @@ final class RoundRobinCaller implements Caller {
             case REFUSED -> call.end(ConnectionFailure.REFUSED, process.nanoTime());
             default -> {} // the call waits
         }
-    }
-
-    @Override
-    public String service() {
-        return service;
-    }
-
-    @Override
-    public Balancer<?> balancer() {
-        return balancer;
     }
 }

@@ -72,7 +72,7 @@ class SilentInstancesTest {
             start(world.pick(List.of(0, 1, 2, 10)), "ledger");
             process = world.platform.startProvider("shop");
             caller = new RoundRobinCaller(process, Platform.ORDERS);
-            process.answers.add(caller);
+            process.answers.add(caller.balancer);
             world.cluster.runFor(Duration.ofSeconds(45));
         }
 

@@ -7,11 +7,11 @@ import io.gossipdiscovery.calls.internal.metrics.CallReport;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.Call;
 import io.gossipdiscovery.internal.report.problems.ProblemTracker;
 import io.gossipdiscovery.internal.transport.TcpProbe.Result;
 import java.time.Duration;
@@ -44,11 +44,12 @@ final class SimCaller {
         tracker = new ProblemTracker(process.callers());
         for (String service : services) {
             PriorityBalancer<CatalogEntry> balancer = new PriorityBalancer<>(
+                    service,
                     it -> Target.of(it.instance()),
                     world.random.split()::nextDouble,
                     new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
             balancers.put(service, balancer);
-            process.callers().add(new NamedBalancer(service, balancer));
+            process.callers().add(new NamedBalancer(balancer).attach());
         }
     }
 
@@ -92,7 +93,8 @@ final class SimCaller {
         Call<CatalogEntry> call =
                 balancer.pick(tried, now).map(it -> balancer.start(it, now)).orElse(null);
         if (call == null) {
-            balancer.foundNoInstance(now);
+            balancer.engine().foundNoInstance(now);
+            balancer.countNoInstance(now);
             return Optional.empty();
         }
         Program program = world.program(call.instance().instance().host());

@@ -5,8 +5,7 @@ import io.gossipdiscovery.calls.internal.metrics.CallReport;
 import io.gossipdiscovery.calls.internal.metrics.CallReport.Callee;
 import io.gossipdiscovery.calls.internal.metrics.CallReport.Fault;
 import io.gossipdiscovery.calls.internal.metrics.ServedRequests;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.swim.message.Codec;
 import java.nio.BufferOverflowException;
@@ -31,7 +30,7 @@ public final class LocalCalls {
     private static final Comparator<Callee> MOST_IMPORTANT_FIRST =
             Comparator.comparing((Callee it) -> !it.hasRecentErrors()).thenComparingLong(Callee::idleMillis);
 
-    private final List<? extends Caller> callers;
+    private final List<ServiceCalls<?>> callers;
     private final ServedRequests served = new ServedRequests();
 
     /**
@@ -45,7 +44,7 @@ public final class LocalCalls {
     private volatile String application = "";
 
     /** Creates an instance that reads a live view of the node's callers. */
-    public LocalCalls(List<? extends Caller> callers) {
+    public LocalCalls(List<ServiceCalls<?>> callers) {
         this.callers = callers;
     }
 
@@ -117,8 +116,8 @@ public final class LocalCalls {
     private List<String> uncounted(long nowNanos) {
         List<String> active = new ArrayList<>();
         List<String> idle = new ArrayList<>();
-        for (Caller it : callers) {
-            if (!(it instanceof NamedBalancer) && isReportable(it.service())) {
+        for (ServiceCalls<?> it : callers) {
+            if (!(it.findings() instanceof NamedBalancer) && isReportable(it.service())) {
                 (it.isActive(nowNanos) ? active : idle).add(it.service());
             }
         }
@@ -137,10 +136,11 @@ public final class LocalCalls {
         if (!named.window().isInUse(nowNanos)) {
             return calls.withRouting(false, List.of(), lacksFallback);
         }
-        return calls.withRouting(named.hasFallenBack(), faults(named.balancer()), lacksFallback);
+        return calls.withRouting(
+                named.hasFallenBack(), faults(named.priorities().engine()), lacksFallback);
     }
 
-    private static List<Fault> faults(Balancer<?> balancer) {
+    private static List<Fault> faults(ServiceCalls<?> balancer) {
         return balancer.faults().entrySet().stream()
                 .map(it -> new Fault(it.getKey().host(), it.getKey().port(), it.getValue()))
                 .filter(it -> CallReport.isName(it.host()))

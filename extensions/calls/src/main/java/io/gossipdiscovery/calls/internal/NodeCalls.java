@@ -58,12 +58,17 @@ public final class NodeCalls implements CallsModule {
 
     /** Adds a load balancer to the node until the subscription is closed. Its counts are kept after that. */
     public Subscription add(NamedBalancer balancer) {
-        Subscription added = node.callers().add(balancer);
-        onBalancer.accept(balancer);
+        Subscription added = node.callers().add(balancer.attach());
+        announce(balancer);
         return () -> {
             added.close();
             local.keep(balancer, System.nanoTime());
         };
+    }
+
+    /** Tells the listener about a load balancer whose service the node already has. */
+    public void announce(NamedBalancer balancer) {
+        onBalancer.accept(balancer);
     }
 
     /** Sets a listener that is called at least once for each load balancer, including those that were added earlier. */

@@ -7,6 +7,7 @@ import io.gossipdiscovery.spring.calls.internal.loadbalancer.ServiceBalancer;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.ServiceBalancers;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.SupplierChains;
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;
+import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
 import io.gossipdiscovery.spring.internal.loadbalancer.OnServiceNameCondition;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
@@ -47,12 +48,12 @@ public final class GossipLoadBalancerClientConfiguration {
     }
 
     @Bean("gossip.balancedService")
-    BalancedService gossipBalancedService(
+    CalledService gossipBalancedService(
             NodeLifecycle node,
             ServiceBalancer balancer,
             FallbackCheck fallbackCheck,
             ConfigurableApplicationContext context) {
-        return new BalancedService(node, balancer, new SupplierChains(balancer, context), fallbackCheck);
+        return new BalancedService(node, balancer, new SupplierChains(balancer, context), fallbackCheck).called();
     }
 
     /** Registers the meters of the load-balanced service. */

@@ -44,11 +44,12 @@ class CallGraphTest {
         awaitLabels(2);
         NodeCalls.of(job).local().setApplication("job");
         PriorityBalancer<String> balancer = new PriorityBalancer<>(
-                host -> new Target(host, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO));
+                "stock", host -> new Target(host, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO));
         for (int age = 29; age >= 0; age--) {
-            balancer.foundNoInstance(System.nanoTime() - TimeUnit.SECONDS.toNanos(age));
+            balancer.engine().foundNoInstance(System.nanoTime() - TimeUnit.SECONDS.toNanos(age));
+            balancer.countNoInstance(System.nanoTime() - TimeUnit.SECONDS.toNanos(age));
         }
-        NodeCalls.of(job).add(new NamedBalancer("stock", balancer));
+        NodeCalls.of(job).add(new NamedBalancer(balancer));
         await("the caller has the problem")
                 .atMost(LIMIT)
                 .until(() -> !job.diagnostics().problems().isEmpty());

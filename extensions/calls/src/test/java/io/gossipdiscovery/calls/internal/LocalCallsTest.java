@@ -10,10 +10,11 @@ import io.gossipdiscovery.calls.internal.metrics.CallReport;
 import io.gossipdiscovery.calls.internal.metrics.CallReport.Callee;
 import io.gossipdiscovery.calls.internal.metrics.CallReport.Fault;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
-import io.gossipdiscovery.internal.balancer.InstanceFault;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.InstanceFault;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.routing.Candidate;
@@ -32,7 +33,7 @@ class LocalCallsTest {
 
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    private final List<NamedBalancer> balancers = new ArrayList<>();
+    private final List<ServiceCalls<?>> balancers = new ArrayList<>();
     private final LocalCalls calls = new LocalCalls(balancers);
 
     private long now;
@@ -51,9 +52,9 @@ class LocalCallsTest {
                 .map(it -> sum(it).calls(), it -> sum(it).quantileMillis(1))
                 .containsExactly(tuple(3L, 1000L));
 
-        calls.keep(balancers.remove(0), now);
+        calls.keep((NamedBalancer) balancers.remove(0).findings(), now);
         add("stock", "a");
-        calls.keep(balancers.remove(0), now);
+        calls.keep((NamedBalancer) balancers.remove(0).findings(), now);
         now += Duration.ofDays(2).toNanos();
 
         assertThat(report().services())
@@ -124,9 +125,9 @@ class LocalCallsTest {
                 all.forEach(it -> it.start("a", start).end(Outcome.CLIENT_ERROR, now));
             }
         }
-        add("x".repeat(5000)).foundNoInstance(now);
-        add("line\nbreak").foundNoInstance(now);
-        add("stock").foundNoInstance(now - 5 * SECOND);
+        add("x".repeat(5000)).countNoInstance(now);
+        add("line\nbreak").countNoInstance(now);
+        add("stock").countNoInstance(now - 5 * SECOND);
 
         assertThat(calls.answer(0, now).length).isBetween(60_000, Limits.PAYLOAD_BYTES);
         assertThat(report().isTruncated()).isTrue();
@@ -138,8 +139,8 @@ class LocalCallsTest {
 
     @Test
     void uncountedServicesAreReportedWithinTheLimitAndTheActiveOnesFirst() {
-        List<PlainCaller> callers = new ArrayList<>(List.of(new PlainCaller("line\nbreak", true)));
-        IntStream.range(0, 100).forEach(it -> callers.add(new PlainCaller("s" + it, it == 99)));
+        List<ServiceCalls<?>> callers = new ArrayList<>(List.of(PlainCaller.of("line\nbreak", true)));
+        IntStream.range(0, 100).forEach(it -> callers.add(PlainCaller.of("s" + it, it == 99)));
 
         CallReport report =
                 CallReport.decode(new LocalCalls(callers).answer(0, now)).orElseThrow();
@@ -170,10 +171,13 @@ class LocalCallsTest {
 
     private PriorityBalancer<String> add(String service, String... hosts) {
         PriorityBalancer<String> balancer = new PriorityBalancer<>(
-                host -> new Target(host, 80), () -> 0.5, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
+                service,
+                host -> new Target(host, 80),
+                () -> 0.5,
+                new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
         balancer.update(
                 Stream.of(hosts).map(it -> Candidate.of(it, Priority.HEALTHY)).toList(), now);
-        balancers.add(new NamedBalancer(service, balancer));
+        balancers.add(new NamedBalancer(balancer).attach());
         return balancer;
     }
 

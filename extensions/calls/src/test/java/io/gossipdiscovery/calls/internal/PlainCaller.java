@@ -1,19 +1,18 @@
 package io.gossipdiscovery.calls.internal;
 
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 
-/** Calls a service as Spring's own load balancer does, without counting. */
-public record PlainCaller(String service, boolean isActive) implements Caller {
-    @Override
-    public boolean isActive(long nowNanos) {
-        return isActive;
-    }
+/** Calls a service as the starter does, without counting. */
+public final class PlainCaller {
+    private PlainCaller() {}
 
-    @Override
-    public Balancer<?> balancer() {
-        return new Balancer<Target>(it -> it, any -> "", Rules.DEFAULT, () -> 0.5);
+    public static ServiceCalls<?> of(String service, boolean isActive) {
+        ServiceCalls<Target> calls = new ServiceCalls<>(service, it -> it, any -> "", Rules.DEFAULT, () -> 0.5);
+        if (isActive) {
+            calls.markCalled(Long.MAX_VALUE / 2); // later than any time in a test
+        }
+        return calls;
     }
 }

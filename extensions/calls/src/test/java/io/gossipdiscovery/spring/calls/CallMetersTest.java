@@ -101,12 +101,12 @@ class CallMetersTest {
         for (int round = 1; round <= 2; round++) {
             PriorityBalancer<String> balancer = newBalancer();
             var node = NodeCalls.of(shop.getBean(NodeLifecycle.class).discovery());
-            var added = node.add(new NamedBalancer("stock", balancer));
+            var added = node.add(new NamedBalancer(balancer));
             long now = System.nanoTime();
             for (Outcome outcome : EnumSet.complementOf(EnumSet.of(Outcome.CANCELLED))) {
                 balancer.start("10.0.0.1", now).end(outcome, now);
             }
-            balancer.foundNoInstance(now);
+            balancer.countNoInstance(now);
             added.close();
             shop.stop();
             shop.start();
@@ -119,7 +119,7 @@ class CallMetersTest {
 
     private static PriorityBalancer<String> newBalancer() {
         return new PriorityBalancer<>(
-                host -> new Target(host, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO));
+                "stock", host -> new Target(host, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO));
     }
 
     static double calls(ConfigurableApplicationContext context, String service, String outcome) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.applications.Applications;
-import io.gossipdiscovery.internal.balancer.Unresponsive.Failure;
+import io.gossipdiscovery.internal.calls.Unresponsive.Failure;
 import io.gossipdiscovery.internal.report.diagnosis.Alarm;
 import io.gossipdiscovery.model.ProblemKind;
 import io.gossipdiscovery.spring.internal.actuator.GossipMeters;

@@ -6,8 +6,8 @@ import io.gossipdiscovery.calls.internal.NodeCalls;
 import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.MissingServiceTracker.Found;
 import io.gossipdiscovery.internal.node.Node;
-import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
 import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.routing.Candidate;
 import io.grpc.ConnectivityState;
@@ -66,8 +66,8 @@ final class GossipPolicy extends LoadBalancer {
                 || node.callers().avoidsUnresponsive();
         // gRPC manages the connections, so no call fails to connect.
         Rules rules = new Rules(true, true, avoidsUnresponsive, Duration.ZERO);
-        unaryCalls = new PriorityBalancer<>(Server::instance, random, rules);
-        streams = new PriorityBalancer<>(Server::instance, random, rules);
+        unaryCalls = new PriorityBalancer<>(service(), Server::instance, random, rules);
+        streams = new PriorityBalancer<>(service(), Server::instance, random, rules);
     }
 
     @Override
@@ -105,12 +105,11 @@ final class GossipPolicy extends LoadBalancer {
         InstanceSource source = helper.getNameResolverArgs().getArg(InstanceSource.KEY);
         GossipDiscovery node = source == null ? null : source.node().orElse(null);
         if (node instanceof Node running && node != watchedBy) {
-            String service = service();
             watchedBy = running;
             watches.forEach(Subscription::close);
             watches = List.of(
-                    NodeCalls.of(running).add(new NamedBalancer(service, unaryCalls)),
-                    NodeCalls.of(running).add(new NamedBalancer(service, streams)));
+                    NodeCalls.of(running).add(new NamedBalancer(unaryCalls)),
+                    NodeCalls.of(running).add(new NamedBalancer(streams)));
         }
     }
 
@@ -130,7 +129,8 @@ final class GossipPolicy extends LoadBalancer {
         helper.updateBalancingState(ConnectivityState.TRANSIENT_FAILURE, new SubchannelPicker() {
             @Override
             public PickResult pickSubchannel(PickSubchannelArgs args) {
-                unaryCalls.foundNoInstance(nanoClock.getAsLong());
+                unaryCalls.engine().foundNoInstance(nanoClock.getAsLong());
+                unaryCalls.countNoInstance(nanoClock.getAsLong());
                 if (node != null) {
                     node.callers().missingServices().add(service(), Found.NOWHERE, Instant.now());
                 }

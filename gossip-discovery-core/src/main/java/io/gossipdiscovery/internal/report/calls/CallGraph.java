@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.report.calls;
 
-import io.gossipdiscovery.internal.balancer.InstanceFault;
+import io.gossipdiscovery.internal.calls.InstanceFault;
 import io.gossipdiscovery.internal.swim.message.Codec;
 import java.time.Instant;
 import java.util.List;

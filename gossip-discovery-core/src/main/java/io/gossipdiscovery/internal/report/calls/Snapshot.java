@@ -1,8 +1,8 @@
 package io.gossipdiscovery.internal.report.calls;
 
-import io.gossipdiscovery.internal.balancer.CallStatistics;
 import io.gossipdiscovery.internal.balancer.Ejection;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.CallStatistics;
 import java.util.Map;
 import java.util.Set;
 

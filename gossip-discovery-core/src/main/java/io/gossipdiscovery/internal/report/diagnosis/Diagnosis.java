@@ -1,7 +1,7 @@
 package io.gossipdiscovery.internal.report.diagnosis;
 
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.balancer.InstanceFault;
+import io.gossipdiscovery.internal.calls.InstanceFault;
 import io.gossipdiscovery.internal.report.calls.CallGraph;
 import io.gossipdiscovery.internal.report.calls.CallGraph.Chart;
 import io.gossipdiscovery.internal.report.calls.CallGraph.Edge;

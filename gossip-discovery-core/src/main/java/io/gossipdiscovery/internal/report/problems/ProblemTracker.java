@@ -3,7 +3,7 @@ package io.gossipdiscovery.internal.report.problems;
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.diagnostics.Diagnostics;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.balancer.Caller;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.model.Member;
@@ -38,7 +38,7 @@ public final class ProblemTracker {
     private static final Set<ProblemKind> SLOWLY_FOUND =
             Set.of(ProblemKind.UDP_BLOCKED, ProblemKind.TCP_BLOCKED, ProblemKind.INSTANCE_UNREACHABLE);
 
-    private final List<? extends Caller> callers;
+    private final List<ServiceCalls<?>> callers;
     private final Map<Key, Tracked> tracked = new HashMap<>();
     private List<Problem> ofCalls = List.of();
     private long updatedNanos;
@@ -71,7 +71,7 @@ public final class ProblemTracker {
      *
      * @param callers a live view of the node's callers
      */
-    public ProblemTracker(List<? extends Caller> callers) {
+    public ProblemTracker(List<ServiceCalls<?>> callers) {
         this.callers = callers;
     }
 
@@ -93,7 +93,7 @@ public final class ProblemTracker {
         }
         if (nowNanos / JUDGING_NANOS != updatedNanos / JUDGING_NANOS) {
             ofCalls = callers.stream()
-                    .flatMap(it -> it.problems(nowNanos).stream())
+                    .flatMap(it -> it.findings().problems(nowNanos).stream())
                     .toList();
         }
         long elapsedNanos = nowNanos - updatedNanos;
@@ -125,11 +125,11 @@ public final class ProblemTracker {
         List<Problem> found = new ArrayList<>(ofCalls);
         Set<String> active = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         Set<String> fallenBack = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        for (Caller it : callers) {
+        for (ServiceCalls<?> it : callers) {
             if (it.isActive(nowNanos)) {
                 active.add(it.service());
                 // A detour around healthy instances follows errors, which are judged above.
-                if (it.hasFallenBack() && !Router.isHealthy(catalog.all(it.service()))) {
+                if (it.findings().hasFallenBack() && !Router.isHealthy(catalog.all(it.service()))) {
                     found.add(fallback(it.service()));
                     fallenBack.add(it.service());
                 }

@@ -1,9 +1,9 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
 import io.gossipdiscovery.catalog.CatalogEntry;
-import io.gossipdiscovery.internal.balancer.BalancerEvent;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.BalancerEvent;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.history.HistoryEntry;

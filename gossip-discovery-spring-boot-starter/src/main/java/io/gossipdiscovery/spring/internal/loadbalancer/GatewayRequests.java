@@ -8,6 +8,7 @@ import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
 
 /** Recognizes the requests of Spring Cloud Gateway. */
 public final class GatewayRequests {
@@ -42,10 +43,13 @@ public final class GatewayRequests {
                 : !attributes.containsKey(RESPONSE);
     }
 
-    static boolean isWebSocket(Request<?> request) {
+    /** Returns whether a request asks for a WebSocket or for server-sent events. */
+    static boolean isStream(Request<?> request) {
         RequestData data = dataOf(request);
         HttpHeaders headers = data == null ? null : data.getHeaders();
-        return headers != null && "websocket".equalsIgnoreCase(headers.getUpgrade());
+        return headers != null
+                && ("websocket".equalsIgnoreCase(headers.getUpgrade())
+                        || MediaType.TEXT_EVENT_STREAM_VALUE.equalsIgnoreCase(headers.getFirst(HttpHeaders.ACCEPT)));
     }
 
     /** Returns the URL that a gateway calls, or null if the request is not a gateway's. */

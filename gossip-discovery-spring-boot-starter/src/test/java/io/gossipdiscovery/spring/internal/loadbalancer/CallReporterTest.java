@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.gossipdiscovery.applications.Applications;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.calls.Call;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.node.CallingNode;
 import io.gossipdiscovery.spring.node.GossipNode;
@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -35,6 +36,7 @@ import org.springframework.http.HttpMethod;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestTemplate;
+import reactor.core.publisher.Mono;
 
 /** With {@code HttpURLConnection}, Spring reports a failed POST as a success. The control is a GET. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -107,13 +109,14 @@ class CallReporterTest {
 
         @Bean
         CallReporter observer(CallingNode node) {
-            var balancer = new Balancer<>(CalledService::targetOf, any -> "", Rules.DEFAULT, () -> 0);
-            return new CallReporter(new CalledService("stock", node, balancer) {
-                @Override
-                protected Call<ServiceInstance> start(ServiceInstance instance, long nowNanos) {
-                    return balancer.start(instance, (end, any) -> ends.add(end), nowNanos);
-                }
-            });
+            var calls = new ServiceCalls<>("stock", CalledService::targetOf, any -> "", Rules.DEFAULT, () -> 0);
+            return new CallReporter(new CalledService(
+                    node, calls, (chain, request) -> Mono.empty(), new CalledService.Listener() {
+                        @Override
+                        public Call.Listener started(Request<?> request, ServiceInstance instance, long nowNanos) {
+                            return (end, any) -> ends.add(end);
+                        }
+                    }));
         }
     }
 }

@@ -11,8 +11,8 @@ import static org.awaitility.Awaitility.await;
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.applications.Applications;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.internal.client.NodeClient;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.node.NodeDiagnostics;
@@ -84,10 +84,9 @@ class DiscoveryAloneTest {
                         .uri("http://shop/missing")
                         .retrieve()
                         .toBodilessEntity());
-        Balancer<?> called = shop.getBean(NodeLifecycle.class)
+        ServiceCalls<?> called = shop.getBean(NodeLifecycle.class)
                 .discovery()
                 .callers()
-                .answers()
                 .of("shop")
                 .findAny()
                 .orElseThrow();
@@ -181,8 +180,8 @@ class DiscoveryAloneTest {
                     .isThrownBy(() ->
                             client.get().uri("http://shop/missing").retrieve().toBodilessEntity());
             node.callers()
-                    .answers()
-                    .sweep(
+                    .pings()
+                    .run(
                             node.catalog(),
                             silent -> {
                                 probed.addAll(silent);

@@ -3,9 +3,9 @@ package io.gossipdiscovery.spring.internal.loadbalancer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.calls.Call;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -15,8 +15,8 @@ import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.Request;
 
 class RunningCallsTest {
-    private final Balancer<ServiceInstance> balancer =
-            new Balancer<>(CalledService::targetOf, any -> "", Rules.DEFAULT, () -> 0);
+    private final ServiceCalls<ServiceInstance> balancer =
+            new ServiceCalls<>("stock", CalledService::targetOf, any -> "", Rules.DEFAULT, () -> 0);
     private final RunningCalls<Call<ServiceInstance>> calls = new RunningCalls<>();
 
     @Test

@@ -1,7 +1,7 @@
 package io.gossipdiscovery.calls.internal.balancer;
 
-import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.calls.Call;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -87,14 +87,14 @@ final class HealthScore {
     }
 
     /** Updates the rates with a call. */
-    void add(Call.End end, long nowNanos) {
+    void add(Call.End end, long faultsInARow, long nowNanos) {
         Outcome outcome = end.outcome();
         boolean isAnswer = end.failure() == null && !outcome.isUnanswered();
         if (end.hasReturned()) {
             restart(nowNanos);
         } else if (!end.wasEjected() && outcome != Outcome.ABANDONED) {
             // An ejection keeps the calls away, so its failed trials need not lower the score too.
-            addFaults(end.faultsInARow(), nowNanos);
+            addFaults(faultsInARow, nowNanos);
         }
         if (isAnswer && !outcome.isFault()) {
             unservedRate += ((outcome.isDeclined() ? 1 : 0) - unservedRate) / WINDOW;

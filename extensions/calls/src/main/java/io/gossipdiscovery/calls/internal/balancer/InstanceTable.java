@@ -1,8 +1,8 @@
 package io.gossipdiscovery.calls.internal.balancer;
 
 import io.gossipdiscovery.calls.internal.balancer.PriorityLevel.Member;
-import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ final class InstanceTable<T> {
     /** The number of filtered lists whose levels are kept. Beyond it, the oldest is dropped. */
     private static final int MAX_FILTERED = 8;
 
-    private final Balancer<T> engine;
+    private final ServiceCalls<T> engine;
 
     private final Function<T, Target> targetOf;
     private final DoubleSupplier random;
@@ -62,7 +62,7 @@ final class InstanceTable<T> {
     /** A list of instances together with its precomputed priority levels. */
     private record Offered<T>(List<T> instances, List<PriorityLevel<T>> levels) {}
 
-    InstanceTable(Balancer<T> engine, Function<T, Target> targetOf, DoubleSupplier random) {
+    InstanceTable(ServiceCalls<T> engine, Function<T, Target> targetOf, DoubleSupplier random) {
         this.engine = engine;
         this.targetOf = targetOf;
         this.random = random;

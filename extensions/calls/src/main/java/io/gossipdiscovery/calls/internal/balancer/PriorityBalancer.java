@@ -1,21 +1,24 @@
 package io.gossipdiscovery.calls.internal.balancer;
 
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.Call;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.internal.report.calls.Snapshot;
 import io.gossipdiscovery.routing.Candidate;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 
 /**
- * Adds priorities and statistics to the core's {@link Balancer} of one service.
+ * Adds priorities and statistics to the core's {@link ServiceCalls} of one service.
  *
  * <p>The {@link PriorityChooser} chooses one of the {@link InstanceTable}'s priority levels, and the core's balancer
  * chooses within it. The cost does not depend on the number of instances while the first priority is healthy.
@@ -26,10 +29,17 @@ import java.util.function.Function;
  * @param <T> the type in which the HTTP or RPC client describes an instance
  */
 public final class PriorityBalancer<T> {
-    private final Balancer<T> engine;
+    /** Before the first success, an abandoned call counts as a timeout after this time. */
+    private static final long FIRST_HANGING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final ServiceCalls<T> engine;
     private final InstanceTable<T> instances;
     private final PriorityChooser<T> priorities;
     private final CallWindow window = new CallWindow();
+    private boolean hasSucceeded;
+
+    /** The number of consecutive failed calls for each group of comparable instances. */
+    private final Map<Object, Long> faultsInARow = new HashMap<>();
 
     /**
      * Creates a balancer that knows no instance yet.
@@ -37,8 +47,8 @@ public final class PriorityBalancer<T> {
      * @param targetOf returns the address of an instance. It must be quick, and must not block
      * @param random returns numbers from 0 to below 1, such as {@code Math::random}
      */
-    public PriorityBalancer(Function<T, Target> targetOf, DoubleSupplier random, Rules rules) {
-        engine = new Balancer<>(targetOf, this::groupOf, rules, random);
+    public PriorityBalancer(String service, Function<T, Target> targetOf, DoubleSupplier random, Rules rules) {
+        engine = new ServiceCalls<>(service, targetOf, this::groupOf, rules, random);
         instances = new InstanceTable<>(engine, targetOf, random);
         priorities = new PriorityChooser<>(engine, random);
     }
@@ -47,8 +57,8 @@ public final class PriorityBalancer<T> {
         return instances.memberOf(instance).record().group;
     }
 
-    /** Returns the core's balancer, which knows how each instance answers. */
-    public Balancer<T> engine() {
+    /** Returns the core's object for the service, which knows how each instance answers. */
+    public ServiceCalls<T> engine() {
         return engine;
     }
 
@@ -95,35 +105,38 @@ public final class PriorityBalancer<T> {
 
     /** Records the start of a call. The application may have chosen the instance itself. */
     public Call<T> start(T instance, long nowNanos) {
-        return start(instance, Call.Listener.NONE, nowNanos);
+        return engine.start(instance, count(instance, nowNanos), nowNanos);
     }
 
-    /** Does the same, and tells a listener how the call has ended. */
-    public synchronized Call<T> start(T instance, Call.Listener listener, long startNanos) {
+    /** Counts a call that is about to start, and returns the listener that counts its end. */
+    public synchronized Call.Listener count(T instance, long startNanos) {
         RankedInstance record = instances.start(instance, startNanos);
         CallWindow.Period startSecond = window.startTiming(startNanos);
-        return engine.start(
-                instance,
-                (end, nowNanos) -> {
-                    count(end, startSecond, nowNanos - startNanos, nowNanos);
-                    rate(record, end, nowNanos);
-                    listener.ended(end, nowNanos);
-                },
-                startNanos);
+        return (end, nowNanos) -> {
+            count(end, startSecond, nowNanos - startNanos, nowNanos);
+            rate(record, end, nowNanos);
+        };
     }
 
     private synchronized void rate(RankedInstance record, Call.End end, long nowNanos) {
-        record.health.add(end, nowNanos);
+        if (end.outcome().isFault()) {
+            faultsInARow.merge(record.group, 1L, Long::sum);
+        } else if (end.outcome() != Outcome.ABANDONED) {
+            faultsInARow.remove(record.group);
+        }
+        record.health.add(end, faultsInARow.getOrDefault(record.group, 0L), nowNanos);
         priorities.trials.callEnded(record, end.outcome());
     }
 
-    private void count(Call.End end, CallWindow.Period startSecond, long durationNanos, long nowNanos) {
+    private synchronized void count(Call.End end, CallWindow.Period startSecond, long durationNanos, long nowNanos) {
         // A timeout well below the typical latency does not count against the instance, but is still a failed call in
         // the statistics of the service.
         Outcome outcome = end.reported() == Outcome.TIMEOUT ? Outcome.TIMEOUT : end.outcome();
-        // An abandoned call is left out of the statistics, unless it was already hanging, in which case it counts as a
+        // An abandoned call is left out of the statistics, unless it was already late, in which case it counts as a
         // timeout.
-        boolean isCancelled = outcome == Outcome.ABANDONED && !end.wasHanging();
+        boolean isCancelled =
+                outcome == Outcome.ABANDONED && !end.wasLate() && (hasSucceeded || durationNanos < FIRST_HANGING_NANOS);
+        hasSucceeded |= outcome == Outcome.SUCCESS;
         window.stopTiming(startSecond, isCancelled ? 0 : durationNanos);
         if (outcome == Outcome.SUCCESS || outcome.isDeclined()) {
             window.add(outcome, nowNanos);
@@ -135,12 +148,11 @@ public final class PriorityBalancer<T> {
     }
 
     /**
-     * Records a call that failed because there was no instance. An empty pick does not count by
+     * Counts a call that failed because there was no instance. An empty pick does not count by
      * itself, because an application may pick without making a call.
      */
-    public void foundNoInstance(long nowNanos) {
+    public void countNoInstance(long nowNanos) {
         window.addError(Symptom.NO_INSTANCE, nowNanos);
-        engine.foundNoInstance(nowNanos);
     }
 
     /** Returns what this balancer knows about each instance, and where its calls go. */

@@ -1,8 +1,8 @@
 package io.gossipdiscovery.calls.internal.balancer;
 
 import io.gossipdiscovery.calls.internal.balancer.PriorityLevel.Member;
-import io.gossipdiscovery.internal.balancer.Balancer;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.DoubleSupplier;
 
 /**
- * Chooses the priority level for a call, and then lets the core's {@link Balancer} choose within
+ * Chooses the priority level for a call, and then lets the core's {@link ServiceCalls} choose within
  * it. Not thread-safe.
  *
  * <p>The first level gets the call. If all its instances are ejected, or most calls to its instances fail, the next one does,
@@ -27,11 +27,11 @@ final class PriorityChooser<T> {
 
     final RecoveryTrials trials;
 
-    private final Balancer<T> engine;
+    private final ServiceCalls<T> engine;
     private final DoubleSupplier random;
     private long picks;
 
-    PriorityChooser(Balancer<T> engine, DoubleSupplier random) {
+    PriorityChooser(ServiceCalls<T> engine, DoubleSupplier random) {
         this.engine = engine;
         this.random = random;
         trials = new RecoveryTrials(random);
@@ -73,7 +73,7 @@ final class PriorityChooser<T> {
         PriorityLevel<T> own = drawn.isZone ? first : drawn;
         if (substitute != own) {
             T other = chooseIn(substitute, tried, nowNanos);
-            if (engine.acceptsFailoverCall(other, nowNanos)) {
+            if (engine.takeFailoverCall(other, nowNanos)) {
                 return other;
             }
         }

@@ -6,7 +6,7 @@ import io.gossipdiscovery.calls.internal.balancer.CallSeries.Bucket;
 import io.gossipdiscovery.calls.internal.balancer.Symptom;
 import io.gossipdiscovery.calls.internal.metrics.ServedRequests.Failure;
 import io.gossipdiscovery.calls.internal.metrics.ServedRequests.RecentFailures;
-import io.gossipdiscovery.internal.balancer.InstanceFault;
+import io.gossipdiscovery.internal.calls.InstanceFault;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.common.TextSanitizer;
 import io.gossipdiscovery.internal.swim.message.Codec;

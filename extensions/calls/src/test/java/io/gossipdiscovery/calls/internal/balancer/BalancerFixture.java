@@ -1,11 +1,11 @@
 package io.gossipdiscovery.calls.internal.balancer;
 
-import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.CallStatistics;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.Call;
+import io.gossipdiscovery.internal.calls.CallStatistics;
 import io.gossipdiscovery.routing.Candidate;
 import io.gossipdiscovery.routing.Priority;
 import java.time.Duration;
@@ -27,6 +27,7 @@ final class BalancerFixture {
     /** Starts near the maximum, because {@code System.nanoTime()} may overflow. */
     long now = Long.MAX_VALUE - Duration.ofSeconds(3).toNanos();
 
+    private final List<String> events = new ArrayList<>();
     private final Map<String, Outcome> outcomes = new HashMap<>();
     private final Map<String, Duration> times = new HashMap<>();
 
@@ -36,7 +37,10 @@ final class BalancerFixture {
 
     BalancerFixture(Duration ejectionTime, boolean isAdaptive) {
         balancer = new PriorityBalancer<>(
-                BalancerFixture::target, new Random(1)::nextDouble, new Rules(true, isAdaptive, true, ejectionTime));
+                "stock",
+                BalancerFixture::target,
+                new Random(1)::nextDouble,
+                new Rules(true, isAdaptive, true, ejectionTime));
     }
 
     static Target target(String host) {
@@ -98,7 +102,13 @@ final class BalancerFixture {
     }
 
     Call<String> pick(String... tried) {
-        return balancer.start(balancer.pick(targets(tried), now).orElseThrow(), now);
+        return start(balancer.pick(targets(tried), now).orElseThrow());
+    }
+
+    private Call<String> start(String host) {
+        Call.Listener log = Call.Listener.ofEvents(
+                it -> events.add(it.kind() + " " + it.target().host()));
+        return balancer.engine().start(host, balancer.count(host, now).andThen(log), now);
     }
 
     /** Makes one call after the other, and returns their hosts. */
@@ -118,7 +128,7 @@ final class BalancerFixture {
     }
 
     void failToConnect(ConnectionFailure failure, String... hosts) {
-        Arrays.stream(hosts).forEach(host -> balancer.start(host, now).end(failure, now));
+        Arrays.stream(hosts).forEach(host -> start(host).end(failure, now));
     }
 
     List<String> offer(CandidateSubset offer) {
@@ -131,9 +141,8 @@ final class BalancerFixture {
 
     /** Takes the events, and returns each as its kind and its host. */
     List<String> events() {
-        List<String> events = new ArrayList<>();
-        balancer.engine()
-                .takeEvents(it -> events.add(it.kind() + " " + it.target().host()));
-        return events;
+        List<String> taken = List.copyOf(events);
+        events.clear();
+        return taken;
     }
 }

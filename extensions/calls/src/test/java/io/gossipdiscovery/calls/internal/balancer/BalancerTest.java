@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
-import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.calls.Call;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
@@ -90,8 +90,9 @@ class BalancerTest {
         "404, CLIENT_ERROR",
         "429, CLIENT_ERROR",
         "500, ERROR",
-        "502, UNAVAILABLE",
-        "504, UNAVAILABLE"
+        "502, BAD_GATEWAY",
+        "503, UNAVAILABLE",
+        "504, BAD_GATEWAY"
     })
     void eachHttpStatusHasAnOutcome(int status, Outcome outcome) {
         assertThat(Outcome.ofHttpStatus(status)).isEqualTo(outcome);

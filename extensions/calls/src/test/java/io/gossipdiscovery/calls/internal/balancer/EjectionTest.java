@@ -9,9 +9,9 @@ import static io.gossipdiscovery.internal.balancer.Outcome.SUCCESS;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.calls.Call;
 import io.gossipdiscovery.routing.Candidate;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +50,7 @@ class EjectionTest {
     @Test
     void aTrialThatIsAnsweredEndsTheEjection() {
         stock.failToConnect(REFUSED, "a");
-        stock.callFor(ofSeconds(1));
+        stock.callFor(Duration.ofMillis(1200));
 
         assertThat(stock.call(6)).contains("a");
         assertThat(stock.offer(CandidateSubset.PREFERRED)).contains("a");
@@ -63,7 +63,7 @@ class EjectionTest {
         stock.failToConnect(REFUSED, "eu", "eu");
         assertThat(stock.call(100)).containsOnly("us");
 
-        stock.callFor(ofSeconds(21));
+        stock.callFor(ofSeconds(32));
 
         assertThat(stock.call(100)).containsOnly("eu");
     }
@@ -86,7 +86,7 @@ class EjectionTest {
         stock.list(healthy("eu"), BalancerFixture.standby("us"));
         stock.failToConnect(REFUSED, "eu");
         stock.call(10);
-        stock.pass(ofSeconds(1));
+        stock.pass(ofSeconds(2));
 
         assertThat(Stream.generate(
                                 () -> stock.balancer.pick(List.of(), stock.now).orElseThrow())

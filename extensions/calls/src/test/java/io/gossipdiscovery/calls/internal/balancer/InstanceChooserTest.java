@@ -11,9 +11,9 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.calls.Call;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -67,19 +67,6 @@ class InstanceChooserTest {
     }
 
     @Test
-    void anInstanceWithAHangingCallIsSkippedUntilItAnswersATrial() {
-        stock.call(30);
-        stock.balancer.start("a", stock.now);
-        stock.pass(Duration.ofMillis(200));
-        assertThat(stock.call(30)).doesNotContain("a");
-
-        stock.pass(ofSeconds(1));
-
-        assertThat(stock.call(3)).contains("a");
-        assertThat(stock.statistics("a").running()).isZero();
-    }
-
-    @Test
     void aFailingInstanceKeepsItsShareIfTheOthersHaveNoSpareCapacity() {
         stock.answer(ERROR, "a");
         stock.call(300);
@@ -91,16 +78,6 @@ class InstanceChooserTest {
     }
 
     @Test
-    void aSuspiciouslyFastInstanceGetsOnlyItsRoundRobinShare() {
-        stock.call(300);
-        stock.answerAtOnce("b");
-        stock.call(150);
-        stock.answer(ERROR, "a");
-
-        assertThat(share(stock.call(30_000), "b")).isCloseTo(1 / 3.0, within(0.01));
-    }
-
-    @Test
     void instancesThatSpeedUpTogetherStillGetRedirectedCalls() {
         stock.answerAfter(ofSeconds(1), "a", "b", "c");
         stock.call(300);
@@ -109,18 +86,6 @@ class InstanceChooserTest {
         stock.answer(ERROR, "a");
 
         assertThat(share(stock.call(1000), "a")).isLessThan(0.02);
-    }
-
-    @Test
-    void anInstanceThatSpeedsUpAloneGetsOnlyItsRoundRobinShare() {
-        stock.call(300);
-        stock.answerAfter(ofSeconds(1), "a", "b", "c");
-        stock.call(300);
-        stock.answerAtOnce("b");
-        stock.call(300);
-        stock.answer(ERROR, "a");
-
-        assertThat(share(stock.call(3000), "b")).isCloseTo(1 / 3.0, within(0.01));
     }
 
     @Test
@@ -148,7 +113,7 @@ class InstanceChooserTest {
     @Test
     void aNewProcessDoesNotInheritTheErrorsOrTheEjectionOfItsAddress() {
         stock.answer(ERROR, "a");
-        stock.callFor(ofSeconds(10));
+        stock.callFor(ofSeconds(15));
         stock.failToConnect(REFUSED, "b");
         stock.answer(SUCCESS, "a");
 

@@ -89,7 +89,7 @@ class InstanceTableTest {
     @CsvSource({"0, 1", PriorityOrder.FALLBACK_RANK + ", 0"})
     void outlierDetectionComparesWithALastResortButNotWithTheFallback(int rank, int outliers) {
         PriorityBalancer<String> calls = new PriorityBalancer<>(
-                host -> new Target(host, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO));
+                "stock", host -> new Target(host, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO));
         Candidate<String> pod = Candidate.of("pod", Priority.HEALTHY);
         calls.update(List.of(pod, pod.withInstance("other").withPriority(Priority.LAST_RESORT, rank)), 0);
 

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 class RestartTest {
 
     private final CatalogKeeper keeper = new CatalogKeeper();
-    private final PriorityBalancer<Instance> balancer =
-            new PriorityBalancer<>(Target::of, () -> 0.5, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
+    private final PriorityBalancer<Instance> balancer = new PriorityBalancer<>(
+            "cart", Target::of, () -> 0.5, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
 
     @Test
     void anInstanceIsEjectedUntilItRestarts() {

@@ -9,10 +9,10 @@ import io.gossipdiscovery.calls.internal.balancer.Symptom;
 import io.gossipdiscovery.calls.internal.metrics.CallReport;
 import io.gossipdiscovery.calls.internal.metrics.MemberCounts;
 import io.gossipdiscovery.calls.internal.metrics.ServiceCounts;
-import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.Call;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
@@ -184,7 +184,7 @@ class AnomalyTest {
             pods.put(
                     new Member(new NodeId(Address.v4(i, 7946), 1), MemberStatus.ALIVE, 1, Optional.empty()),
                     new PriorityBalancer<>(
-                            it -> new Target(it, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO)));
+                            "stock", it -> new Target(it, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO)));
         }
     }
 

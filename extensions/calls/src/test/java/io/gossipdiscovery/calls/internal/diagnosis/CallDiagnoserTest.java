@@ -14,11 +14,11 @@ import io.gossipdiscovery.calls.internal.NamedBalancer;
 import io.gossipdiscovery.calls.internal.PlainCaller;
 import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.Call;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.report.calls.CallGraph;
@@ -55,7 +55,7 @@ class CallDiagnoserTest {
     private static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
 
     private final Map<String, Member> members = new LinkedHashMap<>();
-    private final Map<String, List<Caller>> callers = new HashMap<>();
+    private final Map<String, List<ServiceCalls<?>>> callers = new HashMap<>();
     private final Map<String, LocalCalls> calls = new HashMap<>();
     private CatalogKeeper keeper = new CatalogKeeper();
     private Instant now = START;
@@ -429,7 +429,7 @@ class CallDiagnoserTest {
     }
 
     private void callWithoutCounting(String member, String service) {
-        callers.get(member).add(new PlainCaller(service, true));
+        callers.get(member).add(PlainCaller.of(service, true));
     }
 
     /** Lets a member answer two requests a second. */
@@ -460,12 +460,12 @@ class CallDiagnoserTest {
 
     @SuppressWarnings("unchecked")
     private void call(List<String> route, Outcome outcome) {
-        List<Caller> own = callers.get(route.get(0));
+        List<ServiceCalls<?>> own = callers.get(route.get(0));
         String service = route.get(1);
         if (own.stream().noneMatch(it -> it.service().equals(service))) {
-            own.add(new NamedBalancer(
-                    service,
-                    new PriorityBalancer<Instance>(Target::of, () -> 0.5, new Rules(true, true, true, Duration.ZERO))));
+            own.add(new NamedBalancer(new PriorityBalancer<Instance>(
+                            service, Target::of, () -> 0.5, new Rules(true, true, true, Duration.ZERO)))
+                    .attach());
         }
         var balancer = (PriorityBalancer<Instance>) NamedBalancer.among(own).stream()
                 .filter(it -> it.service().equals(service))
@@ -475,7 +475,8 @@ class CallDiagnoserTest {
         balancer.update(keeper.catalog().select(service).candidates(it -> it), nanos());
         Optional<Call<Instance>> call = balancer.pick(List.of(), nanos()).map(it -> balancer.start(it, nanos()));
         if (call.isEmpty()) {
-            balancer.foundNoInstance(nanos());
+            balancer.engine().foundNoInstance(nanos());
+            balancer.countNoInstance(nanos());
         } else if (!hanging.contains(route)) {
             call.get().end(outcome, nanos() + 10_000_000);
         }

@@ -10,6 +10,7 @@ import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.report.problems.ProblemTracker;
 import io.gossipdiscovery.model.Address;
@@ -30,7 +31,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -49,7 +49,7 @@ class DiagnosisCostBenchmark {
 
     @Test
     void theEventLoopJudges500Services() {
-        List<NamedBalancer> balancers = busyServices(0, 500, 500);
+        List<ServiceCalls<?>> balancers = busyServices(0, 500, 500);
         report(
                 "Judging 500 services",
                 () -> assertThat(new ProblemTracker(balancers).update(CatalogSnapshot.empty(), List.of(), END))
@@ -93,18 +93,21 @@ class DiagnosisCostBenchmark {
                 id, MemberStatus.ALIVE, 1, Optional.of(new NodeMetadata(1, new TreeMap<>(), List.of(instance))));
     }
 
-    private List<NamedBalancer> busyServices(int first, int count, int names) {
-        List<PriorityBalancer<String>> all = Stream.generate(() -> new PriorityBalancer<String>(
-                        it -> new Target(it, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO)))
-                .limit(count)
+    private List<ServiceCalls<?>> busyServices(int first, int count, int names) {
+        List<PriorityBalancer<String>> all = IntStream.range(first, first + count)
+                .mapToObj(number -> new PriorityBalancer<String>(
+                        "service-" + number % names,
+                        it -> new Target(it, 80),
+                        () -> 0.5,
+                        new Rules(true, true, true, Duration.ZERO)))
                 .toList();
         for (long now = 0; now < END; now += SECOND / 10) {
             for (PriorityBalancer<String> it : all) {
                 it.start("a", now - latency()).end(Outcome.ofHttpStatus(status()), now);
             }
         }
-        return IntStream.range(0, count)
-                .mapToObj(it -> new NamedBalancer("service-" + (first + it) % names, all.get(it)))
+        return all.stream()
+                .<ServiceCalls<?>>map(it -> new NamedBalancer(it).attach())
                 .toList();
     }
 

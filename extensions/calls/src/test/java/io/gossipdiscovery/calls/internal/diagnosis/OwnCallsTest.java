@@ -12,10 +12,11 @@ import io.gossipdiscovery.calls.internal.NamedBalancer;
 import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.catalog.Selection;
 import io.gossipdiscovery.diagnostics.Problem;
-import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.Call;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.catalog.Router;
@@ -49,11 +50,11 @@ class OwnCallsTest {
 
     private static final long SECOND = 1_000_000_000L;
 
-    private final List<NamedBalancer> balancers = new ArrayList<>();
+    private final List<ServiceCalls<?>> balancers = new ArrayList<>();
     private final ProblemTracker tracker = new ProblemTracker(balancers);
     private final PriorityBalancer<Instance> balancer = new PriorityBalancer<>(
-            Target::of, new Random(1)::nextDouble, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
-    private final Subscription watch = watch("orders", balancer);
+            "orders", Target::of, new Random(1)::nextDouble, new Rules(true, true, true, Rules.DEFAULT.ejectionTime()));
+    private final Subscription watch = watch(balancer);
     private final Router router = Router.create();
     private final Map<Integer, Member> members = new TreeMap<>();
     private final CatalogKeeper keeper = new CatalogKeeper();
@@ -97,7 +98,7 @@ class OwnCallsTest {
     void aFallbackIsReportedInPlaceOfTheLastResortWhileItGetsCalls() {
         run(1);
         lose(1);
-        balancers.add(new NamedBalancer("orders", balancer, () -> true));
+        new NamedBalancer(balancer, () -> true).attach();
 
         call(12, 1, () -> Outcome.SUCCESS);
         assertThat(problems).extracting(Problem::kind).containsExactly(FALLBACK);
@@ -109,7 +110,7 @@ class OwnCallsTest {
     @Test
     void aFallbackAfterErrorsDoesNotBlameGossip() {
         run(1);
-        balancers.add(new NamedBalancer("orders", balancer, () -> true));
+        new NamedBalancer(balancer, () -> true).attach();
 
         call(12, 1, () -> Outcome.SUCCESS);
 
@@ -319,7 +320,8 @@ class OwnCallsTest {
         balancer.update(selection.candidates(it -> it), now);
         Optional<Instance> picked = balancer.pick(List.of(), now);
         if (picked.isEmpty()) {
-            balancer.foundNoInstance(now);
+            balancer.engine().foundNoInstance(now);
+            balancer.countNoInstance(now);
         }
         return picked.map(it -> balancer.start(it, now));
     }
@@ -372,8 +374,8 @@ class OwnCallsTest {
         catalog = keeper.catalog();
     }
 
-    private Subscription watch(String service, PriorityBalancer<?> watched) {
-        NamedBalancer named = new NamedBalancer(service, watched);
+    private Subscription watch(PriorityBalancer<?> watched) {
+        ServiceCalls<?> named = new NamedBalancer(watched).attach();
         balancers.add(named);
         return () -> balancers.remove(named);
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossipdiscovery.calls.internal.balancer.CallSeries;
 import io.gossipdiscovery.calls.internal.balancer.CallWindow;
 import io.gossipdiscovery.calls.internal.balancer.Symptom;
-import io.gossipdiscovery.internal.balancer.InstanceFault;
+import io.gossipdiscovery.internal.calls.InstanceFault;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.swim.message.Codec;
 import java.util.Arrays;

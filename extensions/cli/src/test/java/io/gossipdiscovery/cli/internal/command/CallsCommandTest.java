@@ -11,11 +11,10 @@ import io.gossipdiscovery.cli.internal.ClusterClient;
 import io.gossipdiscovery.cli.internal.ClusterDiagnosis;
 import io.gossipdiscovery.cli.internal.ClusterView;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.transport.encryption.EncryptionKey;
@@ -64,7 +63,7 @@ class CallsCommandTest {
     /** Calls once a second, and has done so for the last 30 seconds. */
     private static void keepCalling(Node node, String service, Outcome outcome) {
         PriorityBalancer<String> balancer = new PriorityBalancer<>(
-                host -> new Target(host, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO));
+                service, host -> new Target(host, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO));
         balancer.update(List.of(Candidate.of("10.0.0.1", Priority.HEALTHY)), System.nanoTime());
         Consumer<Long> call =
                 now -> balancer.start("10.0.0.1", now - 40_000_000).end(outcome, now);
@@ -72,7 +71,7 @@ class CallsCommandTest {
             call.accept(System.nanoTime() - TimeUnit.SECONDS.toNanos(age));
         }
         calls.scheduleAtFixedRate(() -> call.accept(System.nanoTime()), 0, 1, TimeUnit.SECONDS);
-        node.callers().add(new NamedBalancer(service, balancer));
+        node.callers().add(new NamedBalancer(balancer).attach());
     }
 
     @AfterAll
@@ -146,8 +145,8 @@ class CallsCommandTest {
     void aMinorityOfFailuresIsPrintedButFailsNoCommand() {
         try (TestCluster other = new TestCluster(KEY)) {
             PriorityBalancer<String> balancer = new PriorityBalancer<>(
-                    host -> new Target(host, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO));
-            other.startWithCalls("stock").callers().add(new NamedBalancer("stock", balancer));
+                    "stock", host -> new Target(host, 80), () -> 0.5, new Rules(true, true, true, Duration.ZERO));
+            other.startWithCalls("stock").callers().add(new NamedBalancer(balancer).attach());
             for (int i = 0; i < 200; i++) {
                 // The calls of the last ten seconds, none of which has a known duration.
                 long now = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(50L * (200 - i));
@@ -169,8 +168,8 @@ class CallsCommandTest {
             Node shop = other.startWithCalls("shop");
             Node orders = other.startWithCalls("orders");
             other.startWithCalls("stock");
-            shop.callers().add(new PlainCaller("orders"));
-            shop.callers().add(new PlainCaller("stock"));
+            shop.callers().add(plainCaller("orders"));
+            shop.callers().add(plainCaller("stock"));
             NodeCalls.of(orders).local().served().window().addServed(200, System.nanoTime());
             keepCalling(orders, "stock", Outcome.SUCCESS);
 
@@ -266,16 +265,10 @@ class CallsCommandTest {
     }
 
     /** Calls a service as Spring's own load balancer does, without counting. */
-    private record PlainCaller(String service) implements Caller {
-        @Override
-        public boolean isActive(long nowNanos) {
-            return true;
-        }
-
-        @Override
-        public Balancer<?> balancer() {
-            return new Balancer<Target>(it -> it, any -> "", Rules.DEFAULT, () -> 0.5);
-        }
+    private static ServiceCalls<?> plainCaller(String service) {
+        ServiceCalls<Target> calls = new ServiceCalls<>(service, it -> it, any -> "", Rules.DEFAULT, () -> 0.5);
+        calls.markCalled(Long.MAX_VALUE / 2); // later than any time in a test, so that it stays active
+        return calls;
     }
 
     @Test

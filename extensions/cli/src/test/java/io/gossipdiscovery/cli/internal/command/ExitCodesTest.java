@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.GossipDiscovery;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
+import io.gossipdiscovery.internal.calls.MissingServiceTracker.Found;
 import io.gossipdiscovery.internal.node.Node;
-import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
 import io.gossipdiscovery.model.ProblemKind;
 import java.time.Instant;
 import java.util.List;

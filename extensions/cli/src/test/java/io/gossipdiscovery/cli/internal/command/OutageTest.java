@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 import io.gossipdiscovery.cli.internal.command.TestCluster.Result;
-import io.gossipdiscovery.internal.balancer.Balancer;
-import io.gossipdiscovery.internal.balancer.Call;
-import io.gossipdiscovery.internal.balancer.Caller;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Rules;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.Call;
+import io.gossipdiscovery.internal.calls.ServiceCalls;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -119,11 +119,13 @@ class OutageTest {
             Node caller = other.start("cart", "");
             Node stock = other.start("stock", "");
             Instance instance = stock.registered().get(0);
-            Balancer<Instance> balancer = new Balancer<>(Target::of, any -> "", Rules.DEFAULT, () -> 0.5);
-            caller.callers().add(Caller.of("stock", balancer));
+            ServiceCalls<Instance> balancer =
+                    new ServiceCalls<>("stock", Target::of, any -> "", Rules.DEFAULT, () -> 0.5);
+            caller.callers().add(balancer);
             long now = System.nanoTime();
-            balancer.start(instance, Call.Listener.NONE, now - SECONDS.toNanos(40))
-                    .end(Outcome.TIMEOUT, now);
+            Stream.generate(() -> balancer.start(instance, Call.Listener.NONE, now - SECONDS.toNanos(40)))
+                    .limit(3)
+                    .forEach(it -> it.end(Outcome.TIMEOUT, now));
             TestCluster.await(() -> other.run("services").code() == 1);
             Result silent = other.run("explain", "stock");
             assertThat(silent.code()).isEqualTo(1);

@@ -3,14 +3,14 @@ package io.gossipdiscovery.spring.calls.internal.loadbalancer;
 import io.gossipdiscovery.calls.internal.NamedBalancer;
 import io.gossipdiscovery.calls.internal.NodeCalls;
 import io.gossipdiscovery.calls.internal.balancer.CandidateSubset;
-import io.gossipdiscovery.internal.balancer.BalancerEvent;
-import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import io.gossipdiscovery.internal.balancer.Outcome;
 import io.gossipdiscovery.internal.balancer.Target;
+import io.gossipdiscovery.internal.calls.BalancerEvent;
+import io.gossipdiscovery.internal.calls.Call;
+import io.gossipdiscovery.internal.calls.MissingServiceTracker.Found;
 import io.gossipdiscovery.internal.node.Node;
-import io.gossipdiscovery.internal.report.problems.Callers;
-import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
+import io.gossipdiscovery.spring.internal.loadbalancer.BalancerLog;
 import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
 import io.gossipdiscovery.spring.internal.node.CallingNode;
 import java.util.List;
@@ -22,34 +22,47 @@ import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import reactor.core.publisher.Mono;
 
 /** Adds the priorities, the fallback and the statistics of a {@link ServiceBalancer} to the starter's calls. Thread-safe. */
-public final class BalancedService extends CalledService {
+public final class BalancedService implements CalledService.Choices, CalledService.Listener {
+    private final CallingNode node;
+    private final CalledService called;
+    private final NamedBalancer named;
+    private final BalancerLog log;
     private final ServiceBalancer instances;
     private final SupplierChains chains;
     private final FallbackCheck fallbackCheck;
 
     public BalancedService(
             CallingNode node, ServiceBalancer instances, SupplierChains chains, FallbackCheck fallbackCheck) {
-        super(instances.service(), node, instances.balancer().engine());
+        this.node = node;
         this.instances = instances;
         this.chains = chains;
         this.fallbackCheck = fallbackCheck;
+        named = new NamedBalancer(instances.balancer(), instances::hasFallenBack);
+        named.attach();
+        log = new BalancerLog(instances.service(), node);
+        called = new CalledService(node, instances.balancer().engine(), this, this);
+    }
+
+    /** Returns the starter's object for the service, which asks and tells this one. */
+    public CalledService called() {
+        return called;
     }
 
     @Override
-    protected ServiceInstanceListSupplier replace(ServiceInstanceListSupplier predefined, Class<?> configuration) {
+    public ServiceInstanceListSupplier replace(ServiceInstanceListSupplier predefined, Class<?> configuration) {
         return chains.rebuild(predefined, configuration);
     }
 
     @Override
-    protected ServiceInstanceListSupplier neededPartOf(ServiceInstanceListSupplier chain) {
+    public ServiceInstanceListSupplier neededPartOf(ServiceInstanceListSupplier chain) {
         return chains.withoutRetriesAndZones(chain);
     }
 
     @Override
-    protected Mono<ServiceInstance> choose(ServiceInstanceListSupplier chain, Request<?> request) {
+    public Mono<ServiceInstance> choose(ServiceInstanceListSupplier chain, Request<?> request) {
         Mono<List<ServiceInstance>> allowed = allowedBy(chain, request);
         return Mono.deferContextual(context -> {
-            WebClientCancellation.reportTo(this, request, context);
+            WebClientCancellation.reportTo(called, request, context);
             return allowed.mapNotNull(it -> pick(it, triedFor(request)));
         });
     }
@@ -70,7 +83,7 @@ public final class BalancedService extends CalledService {
     private static List<Target> triedFor(Request<?> request) {
         return request.getContext() instanceof RetryableRequestContext retry
                         && retry.getPreviousServiceInstance() != null
-                ? List.of(targetOf(retry.getPreviousServiceInstance()))
+                ? List.of(CalledService.targetOf(retry.getPreviousServiceInstance()))
                 : GatewayAttempts.tried(request);
     }
 
@@ -85,22 +98,17 @@ public final class BalancedService extends CalledService {
     }
 
     @Override
-    protected void started(Request<?> request, ServiceInstance instance) {
+    public boolean isFallback(ServiceInstance instance) {
+        return instances.isFallback(instance);
+    }
+
+    @Override
+    public Call.Listener started(Request<?> request, ServiceInstance instance, long nowNanos) {
         if (instances.isFallback(instance)) {
             instances.fallbackCalls.increment();
         }
-        GatewayAttempts.add(new GatewayAttempts.Attempt(this, request, instance));
-        super.started(request, instance);
-    }
-
-    @Override
-    protected @Nullable Found sourceOf(ServiceInstance instance) {
-        return instances.isFallback(instance) ? null : super.sourceOf(instance);
-    }
-
-    @Override
-    protected Call<ServiceInstance> start(ServiceInstance instance, long nowNanos) {
-        return instances.balancer().start(instance, (end, endNanos) -> ended(instance, end), nowNanos);
+        GatewayAttempts.add(new GatewayAttempts.Attempt(called, request, instance));
+        return instances.balancer().count(instance, nowNanos).andThen((end, endNanos) -> ended(instance, end));
     }
 
     private void ended(ServiceInstance instance, Call.End end) {
@@ -108,35 +116,29 @@ public final class BalancedService extends CalledService {
         if (instances.isFallback(instance)) {
             // A misspelled name has a fallback too, but nothing accepts a connection there.
             boolean isAbsent = failure == ConnectionFailure.UNKNOWN_HOST || failure == ConnectionFailure.REFUSED;
-            found(isAbsent ? Found.NOWHERE : Found.AT_FALLBACK);
+            called.found(isAbsent ? Found.NOWHERE : Found.AT_FALLBACK);
         }
         instances.answeredBy(failure != null || end.outcome().isUnanswered() ? null : instance);
         if (end.outcome() == Outcome.SUCCESS) {
             fallbackCheck.succeeded(instances);
         }
-    }
-
-    @Override
-    protected void foundNoInstance() {
-        super.foundNoInstance();
-        instances.balancer().foundNoInstance(System.nanoTime());
-        instances.answeredBy(null);
-    }
-
-    @Override
-    protected void report(BalancerEvent event) {
-        if (event.kind() == BalancerEvent.Kind.EJECTED) {
+        BalancerEvent event = end.event();
+        if (event != null && event.kind() == BalancerEvent.Kind.EJECTED) {
             instances.ejections.increment();
             log.ejected(event.target(), ConnectionFailure.valueOf(event.text()));
-        } else {
-            super.report(event);
         }
     }
 
     @Override
-    protected void addTo(Callers ofNode) {
+    public void foundNoInstance(long nowNanos) {
+        instances.balancer().countNoInstance(nowNanos);
+        instances.answeredBy(null);
+    }
+
+    @Override
+    public void nodeStarted() {
         if (node.running().orElse(null) instanceof Node member) {
-            NodeCalls.of(member).add(new NamedBalancer(service, instances.balancer(), instances::hasFallenBack));
+            NodeCalls.of(member).announce(named);
         }
     }
 }

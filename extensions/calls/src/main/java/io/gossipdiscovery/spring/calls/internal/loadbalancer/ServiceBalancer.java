@@ -85,6 +85,7 @@ public final class ServiceBalancer {
         this.service = service;
         this.router = router;
         this.balancer = new PriorityBalancer<>(
+                service,
                 CalledService::targetOf,
                 () -> ThreadLocalRandom.current().nextDouble(),
                 new Rules(

@@ -3,7 +3,7 @@
  * gossip.discovery.load-balancer.enabled} is true.
  *
  * <ul>
- *   <li>{@code BalancedService} extends the starter's {@code CalledService}.
+ *   <li>{@code BalancedService} passes its choices and its listener to the starter's {@code CalledService}.
  *   <li>{@code GossipInstanceSupplier} provides the instances of a {@code ServiceBalancer} to the supplier chain, which
  *       {@code SupplierChains} rebuilds on it.
  *   <li>{@code WebClientCancellation} and {@code WebFluxGatewayFilter} report cancelled calls, which would otherwise

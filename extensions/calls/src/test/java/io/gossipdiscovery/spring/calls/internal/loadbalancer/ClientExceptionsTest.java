@@ -74,7 +74,7 @@ class ClientExceptionsTest {
         assertThat(ClientExceptions.outcomeOf(new HttpClientErrorException(HttpStatus.NOT_FOUND)))
                 .isEqualTo(Outcome.CLIENT_ERROR);
         assertThat(ClientExceptions.outcomeOf(new HttpServerErrorException(HttpStatus.BAD_GATEWAY)))
-                .isEqualTo(Outcome.UNAVAILABLE);
+                .isEqualTo(Outcome.BAD_GATEWAY);
     }
 
     /** Has the name of Apache's class, which is not on the classpath. */

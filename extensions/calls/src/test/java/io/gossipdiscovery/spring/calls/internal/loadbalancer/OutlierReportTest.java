@@ -8,8 +8,8 @@ import com.jayway.jsonpath.DocumentContext;
 import com.jayway.jsonpath.JsonPath;
 import io.gossipdiscovery.applications.Applications;
 import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
-import io.gossipdiscovery.internal.balancer.Call;
 import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.calls.Call;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.internal.report.history.HistoryEntry;
@@ -22,6 +22,7 @@ import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -35,8 +36,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.loadbalancer.CompletionContext;
-import org.springframework.cloud.client.loadbalancer.CompletionContext.Status;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.DefaultResponse;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
@@ -190,11 +189,15 @@ class OutlierReportTest {
     }
 
     @Test
-    void anInstanceThatTimesOutIsSlow() {
-        call(200, call -> call.end(Outcome.TIMEOUT, now + 2000 * MILLI));
+    void anInstanceThatOftenTimesOutIsSlow() {
+        AtomicInteger calls = new AtomicInteger();
+        call(
+                200,
+                call -> call.end(
+                        calls.incrementAndGet() % 2 == 0 ? Outcome.SUCCESS : Outcome.TIMEOUT, now + 2000 * MILLI));
 
         assertThat(why())
-                .matches("(\\d+) of its last \\1 calls took longer than 260 ms or timed out; on the others, 0 of 40");
+                .matches("(\\d+) of its last \\1 calls took longer than 300 ms or timed out; on the others, 0 of 40");
         assertThat(get("gossip/services/" + service).<List<String>>read("$.calls[*].state"))
                 .containsExactly("NORMAL", "NORMAL", "SLOW");
     }
@@ -229,9 +232,11 @@ class OutlierReportTest {
 
     /** Makes calls for some seconds. The good instances answer in 40 ms. */
     private void call(int seconds, Consumer<Call<ServiceInstance>> answerOfBad) {
+        Call.Listener log = Call.Listener.ofEvents(new BalancerLog(service, node)::outlier);
         for (int i = 0; i < seconds * CALLS_PER_SECOND; i++) {
+            ServiceInstance chosen = balancer.pick(List.of(), now).orElseThrow();
             Call<ServiceInstance> call =
-                    balancer.start(balancer.pick(List.of(), now).orElseThrow(), now);
+                    balancer.engine().start(chosen, balancer.count(chosen, now).andThen(log), now);
             if (call.instance().getPort() == BAD) {
                 answerOfBad.accept(call);
             } else {
@@ -239,7 +244,6 @@ class OutlierReportTest {
             }
             now += 1000 * MILLI / CALLS_PER_SECOND;
         }
-        reporter().onComplete(new CompletionContext<>(Status.SUCCESS, new DefaultRequest<>())); // logs the events
     }
 
     private CallReporter reporter() {

@@ -1,7 +1,7 @@
-package io.gossipdiscovery.internal.balancer;
+package io.gossipdiscovery.internal.calls;
 
-import static io.gossipdiscovery.internal.balancer.CalledInstances.catalog;
-import static io.gossipdiscovery.internal.balancer.CalledInstances.node;
+import static io.gossipdiscovery.internal.calls.CalledInstances.catalog;
+import static io.gossipdiscovery.internal.calls.CalledInstances.node;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
@@ -9,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.InstanceState;
-import io.gossipdiscovery.internal.balancer.Unresponsive.Failure;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.calls.Unresponsive.Failure;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.internal.swim.runtime.PingReply;
 import io.gossipdiscovery.model.Address;
@@ -25,14 +27,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class AnswerTrackerTest {
+class CalledServicesTest {
     private final CalledInstances stock = new CalledInstances(1, 2, 3);
     private final List<Long> scheduled = new ArrayList<>();
-    private final AnswerTracker tracker = new AnswerTracker(new CopyOnWriteArrayList<>(), scheduled::add);
+    private final CalledServices tracker = new CalledServices(new CopyOnWriteArrayList<>(), scheduled::add);
     private final Catalog catalog = catalog(InstanceState.UP);
 
-    AnswerTrackerTest() {
-        tracker.add(Caller.of("Stock", stock.balancer));
+    CalledServicesTest() {
+        tracker.add(stock.balancer);
     }
 
     @Test
@@ -56,7 +58,7 @@ class AnswerTrackerTest {
     void aCallSchedulesASweepAgainIfTheEarlierOneWasLost() {
         stock.start(1);
         stock.start(2);
-        tracker.reset();
+        tracker.pings().reset();
         stock.start(1);
 
         assertThat(scheduled).hasSize(2);
@@ -70,15 +72,13 @@ class AnswerTrackerTest {
         stock.behaviors.put(1, fault == null ? call -> {} : stock.fails(fault));
 
         stock.callFor(29);
-        assertThat(tracker.review(catalog, stock.now)).isEmpty();
+        assertThat(review(catalog)).isEmpty();
         stock.callFor(2);
-        assertThat(tracker.review(catalog, stock.now))
-                .map(Unresponsive::failure)
-                .containsExactly(reported);
+        assertThat(review(catalog)).map(Unresponsive::failure).containsExactly(reported);
 
         stock.behaviors.clear();
         stock.callFor(14);
-        assertThat(tracker.review(catalog, stock.now)).isEmpty();
+        assertThat(review(catalog)).isEmpty();
     }
 
     @ParameterizedTest
@@ -107,32 +107,6 @@ class AnswerTrackerTest {
         assertThat(down()).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({"true, 10, true", "false, 10, false", "true, 0, false"})
-    void aSingleWaitingCallIsAnOutageOnlyIfItBlocksAfterAnAnswer(boolean blocks, int warmUp, boolean isDown) {
-        stock.callFor(warmUp);
-        Call<Integer> call = stock.start(1);
-        if (blocks) {
-            stock.balancer.blocks(call);
-        }
-
-        stock.pass(ofMinutes(20));
-
-        assertThat(!down().isEmpty()).isEqualTo(isDown);
-    }
-
-    @Test
-    void longPollsAreNoOutage() {
-        for (int i = 0; i < 5; i++) {
-            Call<Integer> call = stock.start(1);
-            stock.balancer.blocks(call);
-            stock.pass(ofMinutes(1));
-            assertThat(down()).isEmpty();
-            call.end(Outcome.SUCCESS, stock.now);
-            stock.callFor(60);
-        }
-    }
-
     @Test
     void anOldFailureAndARunningCallAreNoOutage() {
         stock.callFor(10);
@@ -151,8 +125,7 @@ class AnswerTrackerTest {
             stock.pass(ofSeconds(1));
         }
 
-        assertThat(tracker.downServices(CatalogSnapshot.empty(), DownService.Cause.NO_INSTANCE, stock.now))
-                .isEmpty();
+        assertThat(down(CatalogSnapshot.empty(), DownService.Cause.NO_INSTANCE)).isEmpty();
     }
 
     @Test
@@ -165,7 +138,7 @@ class AnswerTrackerTest {
         assertThat(down()).map(DownService::cause).containsExactly(DownService.Cause.NO_ANSWER);
 
         stock.balancer.foundNoInstance(stock.now);
-        assertThat(tracker.downServices(CatalogSnapshot.empty(), null, stock.now))
+        assertThat(down(CatalogSnapshot.empty(), null))
                 .map(DownService::cause)
                 .containsExactly(DownService.Cause.NO_INSTANCE);
         assertThat(down()).isEmpty();
@@ -174,8 +147,8 @@ class AnswerTrackerTest {
     @Test
     void replacementsThatHangTooAreAnOutage() {
         stock.callFor(10);
-        tracker.review(catalog, stock.now);
-        tracker.review(CatalogSnapshot.empty(), stock.now);
+        review(catalog);
+        review(CatalogSnapshot.empty());
 
         stock.offered.forEach(it -> stock.behaviors.put(it, call -> {}));
         stock.callFor(35);
@@ -183,8 +156,18 @@ class AnswerTrackerTest {
         assertThat(down()).hasSize(1);
     }
 
+    private List<Unresponsive> review(Catalog listed) {
+        tracker.review(listed, null, stock.now);
+        return tracker.unresponsive();
+    }
+
+    private List<DownService> down(Catalog listed, DownService.@Nullable Cause certain) {
+        tracker.review(listed, certain, stock.now);
+        return tracker.downServices();
+    }
+
     private List<DownService> down() {
-        return tracker.downServices(catalog, null, stock.now);
+        return down(catalog, null);
     }
 
     @Test
@@ -205,25 +188,26 @@ class AnswerTrackerTest {
         for (int second = 0; second < 60; second++) {
             fail(ConnectionFailure.REFUSED);
             stock.pass(ofSeconds(1));
-            assertThat(tracker.review(catalog(InstanceState.DEAD), stock.now)).isEmpty();
+            assertThat(review(catalog(InstanceState.DEAD))).isEmpty();
         }
 
         stock.pass(ofSeconds(60));
-        assertThat(tracker.review(catalog, stock.now)).isEmpty();
+        assertThat(review(catalog)).isEmpty();
     }
 
     @Test
     void anInstanceIsForgottenWhenItLeavesTheCatalogOrIsNoLongerCalled() {
         stock.start(1).end(Outcome.SUCCESS, stock.now);
         stock.start(9).end(Outcome.SUCCESS, stock.now); // from another registry
-        tracker.review(catalog, stock.now);
+        review(catalog);
 
-        tracker.review(CatalogSnapshot.empty(), stock.now);
-        assertThat(stock.balancer.records()).map(it -> it.target).containsExactly(CalledInstances.target(9));
+        review(CatalogSnapshot.empty());
+        assertThat(stock.balancer.statistics(stock.now).keySet()).containsExactly(CalledInstances.target(9));
 
         stock.pass(ofMinutes(6));
-        tracker.review(CatalogSnapshot.empty(), stock.now);
-        assertThat(stock.balancer.records()).isEmpty();
+        review(CatalogSnapshot.empty());
+        assertThat(stock.balancer.statistics(stock.now - ofMinutes(6).toNanos()))
+                .isEmpty();
     }
 
     /** Lets a call to the first instance fail to connect, or else time out. */
@@ -243,14 +227,15 @@ class AnswerTrackerTest {
     private List<Address> sweep(PingReply reply, long afterMillis) {
         stock.pass(ofMillis(afterMillis));
         List<Address> probed = new ArrayList<>();
-        tracker.sweep(
-                catalog,
-                members -> {
-                    probed.addAll(members);
-                    return Set.of();
-                },
-                any -> reply,
-                stock.now);
+        tracker.pings()
+                .run(
+                        catalog,
+                        members -> {
+                            probed.addAll(members);
+                            return Set.of();
+                        },
+                        any -> reply,
+                        stock.now);
         return probed;
     }
 }

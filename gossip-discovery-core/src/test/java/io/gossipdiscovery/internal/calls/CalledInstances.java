@@ -1,8 +1,12 @@
-package io.gossipdiscovery.internal.balancer;
+package io.gossipdiscovery.internal.calls;
 
 import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.catalog.InstanceState;
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Outcome;
+import io.gossipdiscovery.internal.balancer.Rules;
+import io.gossipdiscovery.internal.balancer.Target;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
@@ -23,8 +27,8 @@ import java.util.stream.IntStream;
 final class CalledInstances {
     static final Duration QUICK = Duration.ofMillis(10);
 
-    final Balancer<Integer> balancer =
-            new Balancer<>(CalledInstances::target, any -> "", Rules.DEFAULT, new Random(1)::nextDouble);
+    final ServiceCalls<Integer> balancer =
+            new ServiceCalls<>("Stock", CalledInstances::target, any -> "", Rules.DEFAULT, new Random(1)::nextDouble);
 
     /** Starts near the maximum, because {@code System.nanoTime()} may overflow. */
     long now = Long.MAX_VALUE - Duration.ofSeconds(3).toNanos();
@@ -34,7 +38,7 @@ final class CalledInstances {
     /** What happens to the calls of an instance. Those of the others succeed quickly. */
     final Map<Integer, Consumer<Call<Integer>>> behaviors = new HashMap<>();
 
-    private final RoundRobin turn = new RoundRobin(new Random(2)::nextDouble);
+    private final List<BalancerEvent> events = new ArrayList<>();
     private final long firstNanos = now;
     private final Queue<Due> due = new PriorityQueue<>(Comparator.comparingLong(it -> it.nanos - firstNanos));
 
@@ -53,11 +57,11 @@ final class CalledInstances {
     }
 
     Call<Integer> start(int instance) {
-        return balancer.start(instance, Call.Listener.NONE, now);
+        return balancer.start(instance, Call.Listener.ofEvents(events::add), now);
     }
 
     int pick() {
-        return balancer.pick(offered, turn, List.of(), now);
+        return balancer.pick(offered, now);
     }
 
     /** Makes ten calls a second, and returns their instances. */
@@ -82,8 +86,6 @@ final class CalledInstances {
     }
 
     List<BalancerEvent> events() {
-        List<BalancerEvent> events = new ArrayList<>();
-        balancer.takeEvents(events::add);
         return events;
     }
 

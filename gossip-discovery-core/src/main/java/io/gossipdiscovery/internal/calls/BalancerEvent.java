@@ -1,7 +1,10 @@
-package io.gossipdiscovery.internal.balancer;
+package io.gossipdiscovery.internal.calls;
+
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Target;
 
 /**
- * A change in the decisions of a {@link Balancer} that is worth logging.
+ * A change in the decisions of a balancer that is worth logging.
  *
  * @param kind what has changed
  * @param target the instance that the event is about

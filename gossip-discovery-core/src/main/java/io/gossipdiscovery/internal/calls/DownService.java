@@ -1,5 +1,6 @@
-package io.gossipdiscovery.internal.balancer;
+package io.gossipdiscovery.internal.calls;
 
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

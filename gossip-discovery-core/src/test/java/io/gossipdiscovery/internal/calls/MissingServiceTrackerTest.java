@@ -1,12 +1,13 @@
-package io.gossipdiscovery.internal.report.problems;
+package io.gossipdiscovery.internal.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossipdiscovery.catalog.Catalog;
+import io.gossipdiscovery.internal.calls.MissingServiceTracker.Found;
+import io.gossipdiscovery.internal.calls.MissingServiceTracker.Tries;
 import io.gossipdiscovery.internal.catalog.CatalogKeeper;
 import io.gossipdiscovery.internal.catalog.CatalogSnapshot;
-import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Found;
-import io.gossipdiscovery.internal.report.problems.MissingServiceTracker.Tries;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.swim.TestNode;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Member;
@@ -73,8 +74,8 @@ class MissingServiceTrackerTest {
 
         called.add("once", Found.NOWHERE, START);
 
-        assertThat(called.toAnnounce(EMPTY, START.plusSeconds(59))).containsExactly("NOWHERE");
-        assertThat(called.toAnnounce(EMPTY, START.plusSeconds(60))).isEmpty();
+        assertThat(called.toAnnounce(any -> false, START.plusSeconds(59))).containsExactly("NOWHERE");
+        assertThat(called.toAnnounce(any -> false, START.plusSeconds(60))).isEmpty();
     }
 
     @Test
@@ -84,7 +85,10 @@ class MissingServiceTrackerTest {
         NodeMetadata stock = NodeMetadata.first(Map.of()).next(List.of(Instance.of("stock", "1", "10.0.0.1", 80)));
         Member member = new Member(TestNode.nodeId(1, 1), MemberStatus.ALIVE, 1, Optional.of(stock));
 
-        assertThat(called.toAnnounce(new CatalogKeeper().update(List.of(member), 0), START))
+        assertThat(called.toAnnounce(
+                        it -> Router.isHealthy(
+                                new CatalogKeeper().update(List.of(member), 0).all(it)),
+                        START))
                 .isEmpty();
     }
 
@@ -101,7 +105,7 @@ class MissingServiceTrackerTest {
                 called.add("stock", Found.NOWHERE, now);
             }
             if (second % 5 == 0) {
-                List<String> next = called.toAnnounce(EMPTY, now);
+                List<String> next = called.toAnnounce(any -> false, now);
                 assertThat(next).as("second %d", second).isEqualTo(second < 105 ? List.of() : List.of("stock"));
             }
         }

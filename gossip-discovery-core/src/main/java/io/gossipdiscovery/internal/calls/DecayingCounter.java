@@ -1,4 +1,4 @@
-package io.gossipdiscovery.internal.balancer;
+package io.gossipdiscovery.internal.calls;
 
 import java.util.concurrent.TimeUnit;
 

@@ -1,13 +1,15 @@
-package io.gossipdiscovery.internal.balancer;
+package io.gossipdiscovery.internal.calls;
 
-import static io.gossipdiscovery.internal.balancer.CalledInstances.QUICK;
-import static io.gossipdiscovery.internal.balancer.CalledInstances.share;
-import static io.gossipdiscovery.internal.balancer.CalledInstances.target;
+import static io.gossipdiscovery.internal.calls.CalledInstances.QUICK;
+import static io.gossipdiscovery.internal.calls.CalledInstances.share;
+import static io.gossipdiscovery.internal.calls.CalledInstances.target;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.gossipdiscovery.internal.balancer.ConnectionFailure;
+import io.gossipdiscovery.internal.balancer.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** States the starter's rule. The simulator compares it with round robin on instances of limited capacity. */
-class BalancerTest {
+class ServiceCallsTest {
     private CalledInstances stock = new CalledInstances(1, 2, 3);
 
     @Test
@@ -56,7 +58,8 @@ class BalancerTest {
 
         stock.behaviors.clear();
         stock.callFor(14);
-        assertThat(share(stock.callFor(3), 1)).isCloseTo(1 / 3.0, within(0.001));
+        // A round that begins at another instance can move one call across the end of the period.
+        assertThat(stock.callFor(30)).filteredOn(it -> it == 1).hasSizeBetween(99, 101);
     }
 
     @ParameterizedTest

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.internal.balancer;
+package io.gossipdiscovery.internal.calls;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -7,7 +7,7 @@ import java.util.Optional;
  * What one caller has seen of its latest calls to an instance. Immutable.
  *
  * @param share the instance's part of the calls to its service in about the last 10 s, 0 to 1
- * @param running number of calls that have started and have not ended
+ * @param running number of calls that wait and are not late yet
  * @param time average duration of its latest successful calls; zero if there was none
  * @param calls the number of recent calls in the sample, at most 20
  * @param failures the number of failed calls in the sample. A response such as HTTP 404 is not a

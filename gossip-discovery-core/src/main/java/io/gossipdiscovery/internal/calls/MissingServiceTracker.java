@@ -1,7 +1,5 @@
-package io.gossipdiscovery.internal.report.problems;
+package io.gossipdiscovery.internal.calls;
 
-import io.gossipdiscovery.catalog.Catalog;
-import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.common.Limits;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * Remembers the services that this application has called in the last hour, and for which gossip had no instance at the
@@ -94,10 +93,10 @@ public final class MissingServiceTracker {
      * Returns the names to announce, sorted: services whose recent and repeated calls have found no instance from any source, and
      * of which the catalog still has no healthy one.
      */
-    public List<String> toAnnounce(Catalog catalog, Instant now) {
+    public List<String> toAnnounce(Predicate<String> isHealthy, Instant now) {
         return tries.values().stream()
                 .filter(it -> it.found == Found.NOWHERE && it.last.isAfter(now.minus(ANNOUNCED)))
-                .filter(it -> !it.isSingleMiss() && !Router.isHealthy(catalog.all(it.service)))
+                .filter(it -> !it.isSingleMiss() && !isHealthy.test(it.service))
                 .sorted(Comparator.comparingInt((Tries it) -> -it.seconds).thenComparing(Tries::service))
                 .limit(MAX_ANNOUNCED)
                 .map(Tries::service)

@@ -1,4 +1,4 @@
-package io.gossipdiscovery.internal.balancer;
+package io.gossipdiscovery.internal.calls;
 
 /** Why a caller avoids an instance. The order is part of the wire format. */
 public enum InstanceFault {
