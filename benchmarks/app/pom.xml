@@ -41,6 +41,12 @@
             <artifactId>gossip-discovery-calls</artifactId>
             <scope>runtime</scope>
         </dependency>
+        <!-- Optional, so that only one jar has it. It would change the HTTP client and the size of the others. -->
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-webclient</artifactId>
+            <optional>true</optional>
+        </dependency>
     </dependencies>
 
     <profiles>
@@ -80,6 +86,25 @@
                                     <finalName>calls</finalName>
                                     <attach>false</attach>
                                     <classifier>app</classifier>
+                                </configuration>
+                            </execution>
+                            <!-- With the starter alone and WebClient, for the benchmark "late-calls". -->
+                            <execution>
+                                <id>webclient</id>
+                                <goals>
+                                    <goal>repackage</goal>
+                                </goals>
+                                <configuration>
+                                    <finalName>webclient</finalName>
+                                    <attach>false</attach>
+                                    <classifier>app</classifier>
+                                    <includeOptional>true</includeOptional>
+                                    <excludes>
+                                        <exclude>
+                                            <groupId>io.gossipdiscovery</groupId>
+                                            <artifactId>gossip-discovery-calls</artifactId>
+                                        </exclude>
+                                    </excludes>
                                 </configuration>
                             </execution>
                             <!-- With LoadBalancer and Actuator, without discovery. -->

@@ -21,7 +21,7 @@
         <bench>all</bench>
         <!-- How often to repeat each measurement. If empty, each benchmark uses its usual number. -->
         <bench.repeat/>
-        <!-- For the benchmark "outlier": names of faults, separated by commas. If empty, all of them. -->
+        <!-- For the benchmarks "outlier" and "late-calls": names of faults or cases, separated by commas. If empty, all of them. -->
         <bench.faults/>
         <bench.seed>1</bench.seed>
     </properties>

@@ -15,6 +15,7 @@ import io.gossipdiscovery.bench.cluster.Overload;
 import io.gossipdiscovery.bench.cluster.PacketLoss;
 import io.gossipdiscovery.bench.cluster.Partition;
 import io.gossipdiscovery.bench.cluster.SilentHost;
+import io.gossipdiscovery.bench.latecalls.LateCalls;
 import io.gossipdiscovery.bench.outlier.FaultyInstance;
 import io.gossipdiscovery.bench.report.Benchmark;
 import io.gossipdiscovery.bench.report.Row;
@@ -49,6 +50,7 @@ public final class Benchmarks {
         all.put("start", List.of(Overload.byStart(50)));
         all.put("overload", List.of(Overload.byStart(500), Overload.byStarvation(200)));
         all.put("outlier", List.of(new FaultyInstance()));
+        all.put("late-calls", List.of(new LateCalls()));
 
         all.put("cost", List.of(new StarterCost(Launch.ONE_JAR)));
         all.put("cost-cds", List.of(new StarterCost(Launch.CDS)));

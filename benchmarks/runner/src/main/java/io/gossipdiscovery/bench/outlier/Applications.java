@@ -12,9 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Three providers, each in its own JVM, and one JVM with all callers. */
-final class Applications implements AutoCloseable {
+public final class Applications implements AutoCloseable {
     static final int PROVIDERS = 3;
 
     private static final List<String> PROVIDER = List.of(
@@ -32,8 +33,7 @@ final class Applications implements AutoCloseable {
             "spring.cloud.loadbalancer.retry.enabled=false",
             // It needs less CPU than the JDK's HttpClient.
             "spring.http.clients.imperative.factory=simple",
-            "spring.http.clients.connect-timeout=1s",
-            "spring.http.clients.read-timeout=5s");
+            "spring.http.clients.connect-timeout=1s");
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -42,11 +42,12 @@ final class Applications implements AutoCloseable {
     private final List<AppProcess> providers = new ArrayList<>();
     private final AppProcess callers;
 
-    Applications() {
+    /** The callers run from the given jar, and all of them have the given properties. */
+    public Applications(String jar, List<String> properties) {
         for (int i = 0; i < PROVIDERS; i++) {
             providers.add(start("provider", "gossip", i == 0 ? seedPort : "0", PROVIDER));
         }
-        callers = start("callers", "calls", "0", CALLERS);
+        callers = start("callers", jar, "0", Stream.concat(CALLERS.stream(), properties.stream()).toList());
     }
 
     private AppProcess start(String name, String jar, String gossipPort, List<String> more) {
@@ -69,25 +70,32 @@ final class Applications implements AutoCloseable {
     }
 
     /** Returns the ports of the providers. The first one is the one that becomes faulty. */
-    List<String> ports() {
+    public List<String> ports() {
         return providers.stream().map(AppProcess::port).toList();
     }
 
-    void offer(String port, String service, String host) {
+    public void offer(String port, String service, String host) {
         send("PUT", port, "/services/" + service + "?host=" + host);
     }
 
-    void startCaller(String name, Contestant choice, List<String> services) {
-        String query = "?choice=" + choice.id() + "&services=" + String.join(",", services);
-        send("PUT", callers.port(), "/callers/" + name + query);
+    /** Starts a caller. A reactive one uses {@code WebClient}, and any other {@code RestClient}. */
+    public void startCaller(String name, boolean isReactive, List<String> services, List<String> properties) {
+        String query = "?reactive=" + isReactive + "&services=" + String.join(",", services);
+        request("PUT", callers.port(), "/callers/" + name + query, String.join("\n", properties)).join();
+    }
+
+    /** Returns whether the gauge for a service is above 0 in any of these callers. */
+    public boolean isRaised(String gauge, String service, List<String> names) {
+        String query = "?service=" + service + "&callers=" + String.join(",", names);
+        return Integer.parseInt(request("GET", callers.port(), "/gauges/" + gauge + query, "").join()) > 0;
     }
 
     /** Makes the calls of a plan. See {@code Callers.play} of the application. */
-    CompletableFuture<String> play(long startNanos, String plan) {
+    public CompletableFuture<String> play(long startNanos, String plan) {
         return request("POST", callers.port(), "/calls?start=" + startNanos, plan);
     }
 
-    void send(String method, String port, String path) {
+    public void send(String method, String port, String path) {
         request(method, port, path, "").join();
     }
 

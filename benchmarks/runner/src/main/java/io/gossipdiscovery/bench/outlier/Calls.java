@@ -8,7 +8,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 
 /** The ended calls of one contestant. */
-record Calls(List<Call> all) {
+public record Calls(List<Call> all) {
     /** A healed instance has its share again if it answers at least 31 % for this long. */
     private static final Duration WINDOW = Duration.ofSeconds(10);
 
@@ -28,8 +28,19 @@ record Calls(List<Call> all) {
      * @param status HTTP status, or 0 if there was no answer
      * @param provider number of the provider that has answered, or -1. Number 0 is the faulty one
      */
-    record Call(long dueNanos, long lateNanos, long nanos, int status, int provider) {
-        boolean isOk() {
+    public record Call(long dueNanos, long lateNanos, long nanos, int status, int provider) {
+        /** Reads a line of the result of {@link Applications#play}. */
+        public static Call parse(long dueNanos, String line, List<String> ports) {
+            String[] words = line.split(" ", -1);
+            return new Call(
+                    dueNanos,
+                    Long.parseLong(words[0]),
+                    Long.parseLong(words[1]),
+                    Integer.parseInt(words[2]),
+                    ports.indexOf(words[3]));
+        }
+
+        public boolean isOk() {
             return status == 200;
         }
     }
@@ -53,7 +64,7 @@ record Calls(List<Call> all) {
     }
 
     /** Returns whether the machine was so busy that the figures mean nothing. */
-    boolean areLate() {
+    public boolean areLate() {
         return p99Millis(Call::lateNanos) > MAX_LATE_MILLIS;
     }
 

@@ -1,7 +1,5 @@
 package io.gossipdiscovery.bench.outlier;
 
-import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 
 /** What goes wrong, and what the adaptive choice must reach then. */
@@ -59,21 +57,6 @@ enum Fault {
         double limit(Traffic traffic) {
             return traffic == Traffic.BUSY ? busy : quiet;
         }
-    }
-
-    /** Returns the faults with these ids, separated by commas. If there are none, returns all. */
-    static List<Fault> select(String ids) {
-        if (ids.isEmpty()) {
-            return List.of(values());
-        }
-        List<String> known = Arrays.stream(values()).map(Fault::id).toList();
-        List<String> wanted = List.of(ids.split(","));
-        if (!known.containsAll(wanted)) {
-            throw new IllegalArgumentException("-Dbench.faults=" + ids + ": the names are " + known);
-        }
-        return Arrays.stream(values())
-                .filter(fault -> wanted.contains(fault.id()))
-                .toList();
     }
 
     String id() {

@@ -41,7 +41,7 @@ public final class FaultyInstance implements Benchmark {
         if (!isInstalled()) {
             return List.of(Row.of("a faulty instance", "skipped: haproxy is not on the PATH"));
         }
-        List<Fault> faults = Fault.select(System.getProperty("bench.faults", ""));
+        List<Fault> faults = Benchmark.faults(List.of(Fault.values()), Fault::id);
         long seed = Long.getLong("bench.seed", 1);
         List<Trial> trials = new ArrayList<>();
         for (Traffic traffic : Traffic.values()) {
@@ -49,7 +49,7 @@ public final class FaultyInstance implements Benchmark {
         }
         Files.createDirectories(directory());
         List<Result> results;
-        try (Applications applications = new Applications()) {
+        try (Applications applications = new Applications("calls", List.of("spring.http.clients.read-timeout=5s"))) {
             prepare(applications, trials);
             REHEARSAL.rehearse(applications, REHEARSAL_TIME, directory());
             results = measure(applications, trials, seed);
@@ -78,7 +78,10 @@ public final class FaultyInstance implements Benchmark {
                     .toList();
             for (int i = 0; i < traffic.callers; i++) {
                 for (Contestant choice : List.of(Contestant.ROUND_ROBIN, Contestant.ADAPTIVE)) {
-                    applications.startCaller(traffic.caller(choice, i), choice, services);
+                    List<String> properties = List.of(
+                            "gossip.discovery.load-balancer.enabled=true",
+                            "gossip.discovery.load-balancer.choice=" + choice.id());
+                    applications.startCaller(traffic.caller(choice, i), false, services, properties);
                 }
             }
         }

@@ -153,13 +153,7 @@ record Trial(String service, Traffic traffic, Fault fault) {
         List<String> csv = new ArrayList<>(List.of("contestant,caller,due,late,nanos,status,provider"));
         for (int i = 0; i < plan.size(); i++) {
             Planned planned = plan.get(i);
-            String[] words = answers.get(i).split(" ");
-            Call call = new Call(
-                    planned.arrival().dueNanos(),
-                    Long.parseLong(words[0]),
-                    Long.parseLong(words[1]),
-                    Integer.parseInt(words[2]),
-                    ports.indexOf(words[3]));
+            Call call = Call.parse(planned.arrival().dueNanos(), answers.get(i), ports);
             lists.computeIfAbsent(planned.contestant(), key -> new ArrayList<>())
                     .add(call);
             csv.add(String.join(
@@ -167,9 +161,9 @@ record Trial(String service, Traffic traffic, Fault fault) {
                     planned.contestant().id(),
                     Integer.toString(planned.arrival().caller()),
                     Long.toString(call.dueNanos()),
-                    words[0],
-                    words[1],
-                    words[2],
+                    Long.toString(call.lateNanos()),
+                    Long.toString(call.nanos()),
+                    Integer.toString(call.status()),
                     Integer.toString(call.provider())));
         }
         Files.write(directory.resolve(service + ".csv"), csv);

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.bench.app.outlier;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,13 +19,14 @@ import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 
 /**
@@ -39,7 +41,8 @@ class Callers {
 
     private static final Pattern PORT = Pattern.compile("\\d+");
 
-    private final Map<String, RestClient> clients = new ConcurrentHashMap<>();
+    private final Map<String, Client> clients = new ConcurrentHashMap<>();
+    private final Map<String, MeterRegistry> meters = new ConcurrentHashMap<>();
 
     /** Has no limit, so that a call never waits for an earlier one. */
     private final ThreadPoolExecutor threads =
@@ -49,23 +52,40 @@ class Callers {
 
     Callers(RestClient.Builder builder, ApplicationArguments arguments) {
         this.arguments = arguments.getSourceArgs();
-        clients.put("plain", builder.build());
+        clients.put("plain", Client.of(builder.build()));
         threads.prestartAllCoreThreads();
     }
 
-    /** Starts a caller, with the load balancers for its services. */
+    /**
+     * Starts a caller, with the load balancers for its services.
+     *
+     * @param properties a line for each Spring property
+     */
     @PutMapping("/callers/{name}")
-    void start(@PathVariable String name, @RequestParam String choice, @RequestParam String services) {
-        RestClient.Builder builder = new SpringApplicationBuilder(CallerApplication.class)
+    void start(
+            @PathVariable String name,
+            @RequestParam boolean reactive,
+            @RequestParam String services,
+            @RequestBody String properties) {
+        ApplicationContext context = new SpringApplicationBuilder(
+                        reactive ? ReactiveCallerApplication.class : CallerApplication.class)
                 .web(WebApplicationType.NONE)
                 .properties(
-                        "spring.application.name=" + name,
-                        "gossip.discovery.load-balancer.enabled=true",
-                        "gossip.discovery.load-balancer.choice=" + choice,
-                        "spring.cloud.loadbalancer.eager-load.clients=" + services)
-                .run(arguments)
-                .getBean("loadBalanced", RestClient.Builder.class);
-        clients.put(name, builder.build());
+                        "spring.application.name=" + name, "spring.cloud.loadbalancer.eager-load.clients=" + services)
+                .properties(properties.lines().toArray(String[]::new))
+                .run(arguments);
+        clients.put(name, context.getBean(Client.class));
+        meters.put(name, context.getBean(MeterRegistry.class));
+    }
+
+    /** Returns the number of these callers whose gauge for a service is above 0. */
+    @GetMapping("/gauges/{gauge}")
+    String raised(@PathVariable String gauge, @RequestParam String service, @RequestParam List<String> callers) {
+        return Long.toString(callers.stream()
+                .map(it -> Objects.requireNonNull(meters.get(it), it))
+                .map(it -> it.find(gauge).tag("gossip.service", service).gauges())
+                .filter(gauges -> gauges.stream().anyMatch(it -> it.value() > 0))
+                .count());
     }
 
     /**
@@ -82,7 +102,7 @@ class Callers {
         for (String line : plan.split("\n")) {
             String[] words = line.split(" ");
             long due = start + Long.parseLong(words[0]);
-            RestClient client = Objects.requireNonNull(clients.get(words[1]), words[1]);
+            Client client = Objects.requireNonNull(clients.get(words[1]), words[1]);
             URI url = URI.create(words[2]);
             while (due - System.nanoTime() > 0) {
                 LockSupport.parkNanos(due - System.nanoTime());
@@ -96,18 +116,10 @@ class Callers {
         return results.toString();
     }
 
-    private static String call(RestClient client, URI url, long due) {
+    private static String call(Client client, URI url, long due) {
         long late = System.nanoTime() - due;
-        String answer;
-        try {
-            answer = client.get()
-                    .uri(url)
-                    .exchange((request, response) ->
-                            response.getStatusCode().value() + " " + port(response.bodyTo(String.class)));
-        } catch (ResourceAccessException e) {
-            answer = "0 0";
-        }
-        return late + " " + (System.nanoTime() - due) + " " + answer;
+        Client.Answer answer = client.get(url);
+        return late + " " + (System.nanoTime() - due) + " " + answer.status() + " " + port(answer.body());
     }
 
     /** An error page of a proxy has no port. */

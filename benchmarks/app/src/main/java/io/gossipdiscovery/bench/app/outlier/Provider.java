@@ -42,8 +42,8 @@ class Provider {
     }
 
     @PutMapping("/pools/{pool}")
-    void create(@PathVariable String pool, @RequestParam int workers) {
-        pools.put(pool, new Workers(workers));
+    void create(@PathVariable String pool, @RequestParam int workers, @RequestParam(defaultValue = "6") long maxWaitSeconds) {
+        pools.put(pool, new Workers(workers, maxWaitSeconds));
     }
 
     @PutMapping("/pools/{pool}/state")
@@ -64,15 +64,18 @@ class Provider {
             @Override
             protected void doGet(HttpServletRequest request, HttpServletResponse response)
                     throws IOException, ServletException {
-                boolean isOk = request.getServletPath().equals("/work") && work(request);
-                response.setStatus(isOk ? 200 : 500);
+                response.setStatus(switch (request.getServletPath()) {
+                    case "/work" -> work(request);
+                    case "/missing" -> 404;
+                    default -> 500;
+                });
                 response.getOutputStream().print(request.getLocalPort());
             }
         };
-        return new ServletRegistrationBean<>(servlet, "/work", "/broken");
+        return new ServletRegistrationBean<>(servlet, "/work", "/missing", "/broken");
     }
 
-    private boolean work(HttpServletRequest request) throws ServletException {
+    private int work(HttpServletRequest request) throws ServletException {
         try {
             return workers(request.getParameter("pool"))
                     .call(

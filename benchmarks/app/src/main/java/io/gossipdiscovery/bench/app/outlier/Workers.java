@@ -10,18 +10,23 @@ import java.util.concurrent.TimeoutException;
  * A limited pool of workers with a queue. Their work is waiting, as for a database. Thread-safe.
  */
 final class Workers {
-    /**
-     * After this time no caller waits any more, so the thread of the web server stops waiting too.
-     * The work stays in the queue, as in a real server.
-     */
-    private static final long MAX_WAIT_SECONDS = 6;
-
     private static final int SLOWDOWN = 10;
+    private static final int SEVERE_SLOWDOWN = 30;
+
+    /** How long a call waits for a connection to the database, if the pool has leaked. */
+    private static final long LEAK_MILLIS = 2_000;
 
     /** Number of calls until a cold instance is warm. */
     private static final int COLD_CALLS = 2_000;
 
     private final ExecutorService pool;
+
+    /**
+     * After this time no caller waits any more, so the thread of the web server stops waiting too.
+     * The work stays in the queue, as in a real server.
+     */
+    private final long maxWaitSeconds;
+
     private volatile State state = State.HEALTHY;
     private int coldCalls;
 
@@ -33,7 +38,14 @@ final class Workers {
         FAILS_A_FIFTH,
         /** Half of the calls fail after their work. */
         FAILS_HALF,
+        /** Each call fails after it has waited for a connection to the database. */
+        LEAKED,
+        /** Each call gets a 404 at once. */
+        NOT_FOUND,
+        /** The calls without any luck hang, but occupy no worker. */
+        HANGS_A_FEW,
         SLOW,
+        VERY_SLOW,
         /** Slow, but with a worker for each call. */
         SLOW_WITHOUT_QUEUE,
         /** Slow for the first calls. */
@@ -42,7 +54,8 @@ final class Workers {
         STOPPED
     }
 
-    Workers(int count) {
+    Workers(int count, long maxWaitSeconds) {
+        this.maxWaitSeconds = maxWaitSeconds;
         pool = Executors.newFixedThreadPool(count);
     }
 
@@ -52,22 +65,33 @@ final class Workers {
     }
 
     /**
-     * Does the work of one call, and returns whether it has succeeded.
+     * Does the work of one call, and returns the status of the answer.
      *
      * @param millis how long a healthy worker needs
      * @param luck from 0 to 1. If a part of the calls fails, those with the least luck do
      */
-    boolean call(long millis, double luck) throws InterruptedException, ExecutionException {
-        if (state == State.BROKEN) {
-            return false;
-        }
-        if (state == State.SLOW_WITHOUT_QUEUE) {
-            return work(millis, luck);
-        }
+    int call(long millis, double luck) throws InterruptedException, ExecutionException {
+        return switch (state) {
+            case BROKEN -> 500;
+            case NOT_FOUND -> 404;
+            case LEAKED -> failAfter(LEAK_MILLIS);
+            case HANGS_A_FEW -> luck == 0 ? failAfter(TimeUnit.SECONDS.toMillis(maxWaitSeconds)) : queue(millis, luck);
+            case VERY_SLOW -> queue(SEVERE_SLOWDOWN * millis, luck);
+            case SLOW_WITHOUT_QUEUE -> work(millis, luck) ? 200 : 500;
+            default -> queue(millis, luck);
+        };
+    }
+
+    private static int failAfter(long millis) throws InterruptedException {
+        Thread.sleep(millis);
+        return 500;
+    }
+
+    private int queue(long millis, double luck) throws InterruptedException, ExecutionException {
         try {
-            return pool.submit(() -> work(millis, luck)).get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+            return pool.submit(() -> work(millis, luck)).get(maxWaitSeconds, TimeUnit.SECONDS) ? 200 : 500;
         } catch (TimeoutException e) {
-            return false;
+            return 500;
         }
     }
 

@@ -1,5 +1,5 @@
 /**
- * The providers and the callers of the benchmark {@code faulty}. The runner controls them by HTTP.
+ * The providers and the callers of the benchmarks {@code outlier} and {@code late-calls}. The runner controls them by HTTP.
  */
 @NullMarked
 package io.gossipdiscovery.bench.app.outlier;
