@@ -128,6 +128,7 @@ final class Measurements {
         add("a call", deployment.ask("fastest call"));
         String paced = "paced call" + FIFTY_A_SECOND;
         add("a call, 50 a second", deployment.ask(paced));
+        add("a call, 50 a second, all threads", ofAllThreads("call", 1_000, " PT0.02S"));
         during(Shape.CALLED, () -> add("a call, 50 a second, own rollout", deployment.ask(paced)));
         during(Shape.OTHER, () -> add("a call, 50 a second, other rollout", deployment.ask(paced)));
     }
