@@ -37,9 +37,18 @@ enum Case {
      * @param fault the state that the workers of the first instance get. See {@code Workers.State} of the application
      * @param faultSecond when the fault begins. Earlier calls do not count
      */
-    record Service(int instances, int workers, String fault, int faultSecond) {}
+    record Service(int instances, int workers, String fault, int faultSecond) {
+        boolean hasFault() {
+            return !fault.equals("HEALTHY");
+        }
+    }
 
-    /** The applications of each contestant, each with a node and a load balancer of its own. */
+    /**
+     * The application of each contestant.
+     *
+     * @param count number of callers for which it stands. Each calls the instances by a service name of its own, and so
+     *     has a load balancer of its own. Twenty applications would need too much of the CPU
+     */
     record Callers(int count, boolean areReactive, List<String> properties) {
         static Callers blocking(int count, int timeoutSeconds) {
             return new Callers(count, false, List.of("spring.http.clients.read-timeout=" + timeoutSeconds + "s"));
@@ -65,8 +74,8 @@ enum Case {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    String caller(Contestant contestant, int number) {
-        return id() + "-" + contestant.id() + "-" + number;
+    String caller(Contestant contestant) {
+        return id() + "-" + contestant.id();
     }
 
     /** Returns the calls of all callers in the order of their times. */
@@ -74,11 +83,8 @@ enum Case {
         Stream<Request> requests = switch (this) {
             case LEAK -> steady(random, 80, 51, 20, 0.3);
             case SLOW -> steady(random, 80, 20, 20, 0.3).map(it -> random.nextDouble() < 0.05 ? it.as(Kind.MISSING) : it);
-            case BURSTS -> Stream.concat(steady(random, 107, 2, 800, 0.1), at(IntStream.of(30, 65, 100), second ->
-                    Stream.concat(
-                            burst(random, second - 10.5, 8, 0.02, 800).map(it -> it.as(Kind.UNLUCKY)),
-                            burst(random, second, 200, 0.001, 760))));
-            case RELEASE -> Stream.concat(steady(random, 20, 5, 20, 0.3),
+            case BURSTS -> bursts(random);
+case RELEASE -> Stream.concat(steady(random, 20, 5, 20, 0.3),
                     at(IntStream.of(25, 40, 55, 70, 85), second -> burst(random, second, 33, 0.1, 4_000)));
             case CANCELLED -> steady(random, 70, 13, 300, 0.1);
             case CACHED -> steady(random, 80, 32, 254, 0.3).map(it -> random.nextDouble() < 0.2 ? it.times(0.01) : it);
@@ -94,6 +100,15 @@ enum Case {
             return call.status() != 404;
         }
         return !call.isOk() || (this == SLOW && call.provider() == 0);
+    }
+
+    /** Before the first two bursts, the instance answers other calls while a few hang. Before the last one, it gets none. */
+    private static Stream<Request> bursts(SplittableRandom random) {
+        Stream<Request> usual = steady(random, 107, 2.6, 800, 0.1).filter(it -> it.second() < 78 || it.second() > 101);
+        Stream<Request> hanging = Stream.concat(
+                at(IntStream.of(14, 44), second -> burst(random, second, 8, 0.02, 800)), burst(random, 79, 12, 1, 800));
+        Stream<Request> bursts = at(IntStream.of(25, 55, 100), second -> burst(random, second, 200, 0.002, 780));
+        return Stream.of(usual, hanging.map(it -> it.as(Kind.UNLUCKY)), bursts).flatMap(Function.identity());
     }
 
     /** Returns calls at random, independent times. */

@@ -28,6 +28,8 @@ public final class LateCalls implements Benchmark {
 
     private static final Duration REHEARSAL_TIME = Duration.ofSeconds(6);
 
+    private static final List<String> CALLERS = List.of("management.endpoints.web.exposure.include=gossip");
+
     @Override
     public List<Row> run() throws Exception {
         List<Case> cases = Benchmark.faults(List.of(Case.values()), Case::id);
@@ -37,7 +39,7 @@ public final class LateCalls implements Benchmark {
                 Path.of(System.getProperty("bench.directory"), "runner/target/late-calls"));
         Map<Case, List<Result>> results = new EnumMap<>(Case.class);
         ExecutorService threads = Executors.newCachedThreadPool();
-        try (Applications applications = new Applications("webclient", List.of())) {
+        try (Applications applications = new Applications("webclient", CALLERS)) {
             Map<Case, List<Trial>> trials = prepare(applications, cases, repeats);
             rehearse(threads, trials);
             for (int repetition = 1; repetition <= repeats; repetition++) {
@@ -69,13 +71,11 @@ public final class LateCalls implements Benchmark {
                     .toList();
             its.forEach(Trial::offer);
             trials.put(what, its);
-            List<String> services = its.stream().map(Trial::service).toList();
+            List<String> services = its.stream().flatMap(it -> it.services().stream()).toList();
             for (Contestant contestant : Contestant.values()) {
                 List<String> properties = new ArrayList<>(what.callers.properties());
                 properties.add(contestant.property());
-                for (int i = 0; i < what.callers.count(); i++) {
-                    applications.startCaller(what.caller(contestant, i), what.callers.areReactive(), services, properties);
-                }
+                applications.startCaller(what.caller(contestant), what.callers.areReactive(), services, properties);
             }
         }
         return trials;
@@ -114,7 +114,7 @@ public final class LateCalls implements Benchmark {
 
     private static String named(Result result) {
         return result.named().isEmpty()
-                ? "no"
+                ? "none"
                 : result.named().entrySet().stream()
                         .map(it -> it.getKey() + " after " + it.getValue() + " s")
                         .collect(Collectors.joining(" and "));

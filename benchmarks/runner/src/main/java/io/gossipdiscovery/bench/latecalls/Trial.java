@@ -28,13 +28,10 @@ final class Trial {
     /** How long a provider keeps a call that hangs. It is longer than the timeout of any caller. */
     private static final int MAX_WAIT_SECONDS = 12;
 
-    /** The ways in which a caller can name an instance. Each has a gauge. */
-    private static final List<String> NAMES = List.of("outlier", "unresponsive");
-
     /**
      * The calls that count, and how many of them each contestant has lost.
      *
-     * @param named the seconds after the start of the fault at which a caller first gave an instance each name
+     * @param named the seconds after the start of the fault at which a caller first reported each finding
      * @param isDisturbed whether the machine was so busy that calls started late
      */
     record Result(long calls, long roundRobin, long starter, Map<String, Long> named, boolean isDisturbed) {}
@@ -45,23 +42,28 @@ final class Trial {
 
     private final Applications applications;
     private final Case what;
-    private final String service;
+    private final String name;
     private final List<String> ports;
 
     Trial(Applications applications, Case what, int repetition) {
         this.applications = applications;
         this.what = what;
         // With a name of its own, no load balancer remembers an earlier repetition.
-        service = what.id() + "-" + repetition;
+        name = what.id() + "-" + repetition;
         ports = applications.ports().subList(0, what.service.instances());
     }
 
-    String service() {
-        return service;
+    /** Returns the name by which each caller calls the instances. */
+    List<String> services() {
+        return IntStream.range(0, what.callers.count()).mapToObj(this::service).toList();
+    }
+
+    private String service(int caller) {
+        return name + "-" + caller;
     }
 
     void offer() {
-        ports.forEach(port -> applications.offer(port, service, "127.0.0.1"));
+        ports.forEach(port -> services().forEach(service -> applications.offer(port, service, "127.0.0.1")));
     }
 
     /** Makes the first calls without the fault, so that the JVMs load and compile their code. */
@@ -90,13 +92,13 @@ final class Trial {
         List<Ended> ended = IntStream.range(0, plan.size())
                 .mapToObj(i -> new Ended(plan.get(i), Call.parse(plan.get(i).request().dueNanos(), answers.get(i), ports)))
                 .toList();
-        write(ended, directory.resolve(service + ".csv"));
+        write(ended, directory.resolve(name + ".csv"));
         requireAllInstances(ended);
         return count(ended, named);
     }
 
     private List<Planned> plan(long seed) {
-        SplittableRandom random = new SplittableRandom(seed + service.hashCode());
+        SplittableRandom random = new SplittableRandom(seed + name.hashCode());
         List<Planned> plan = new ArrayList<>();
         for (Request request : what.plan(random)) {
             int caller = random.nextInt(what.callers.count());
@@ -110,21 +112,20 @@ final class Trial {
 
     private String lines(List<Planned> plan) {
         return plan.stream()
-                .map(it -> it.request().dueNanos() + " " + what.caller(it.contestant(), it.caller()) + " http://"
-                        + service + it.request().path(pool(it.contestant())))
+                .map(it -> it.request().dueNanos() + " " + what.caller(it.contestant()) + " http://"
+                        + service(it.caller()) + it.request().path(pool(it.contestant())))
                 .collect(Collectors.joining("\n"));
     }
 
     private Map<String, Long> scrapeUntil(CompletableFuture<?> played, long faultNanos) {
-        List<String> callers = IntStream.range(0, what.callers.count())
-                .mapToObj(it -> what.caller(Contestant.STARTER, it))
-                .toList();
         Map<String, Long> named = new LinkedHashMap<>();
         while (!played.isDone()) {
-            for (String name : NAMES) {
-                if (!named.containsKey(name) && applications.isRaised("gossip." + name + ".instances", service, callers)) {
-                    named.put(name, Duration.ofNanos(System.nanoTime() - faultNanos).toSeconds());
-                }
+            for (String line : applications.named(what.caller(Contestant.STARTER), services())) {
+                String[] words = line.split(" ", -1);
+                boolean isFaulty = what.service.hasFault() && words[1].equals(ports.get(0));
+                named.putIfAbsent(
+                        (isFaulty ? "the faulty one as " : "A HEALTHY ONE as ") + words[0],
+                        Duration.ofNanos(System.nanoTime() - faultNanos).toSeconds());
             }
             RealCluster.pause(SCRAPE_INTERVAL);
         }
@@ -192,6 +193,6 @@ final class Trial {
     }
 
     private String pool(Contestant contestant) {
-        return service + "-" + contestant.id();
+        return name + "-" + contestant.id();
     }
 }

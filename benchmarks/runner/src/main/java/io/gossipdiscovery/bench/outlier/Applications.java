@@ -84,10 +84,10 @@ public final class Applications implements AutoCloseable {
         request("PUT", callers.port(), "/callers/" + name + query, String.join("\n", properties)).join();
     }
 
-    /** Returns whether the gauge for a service is above 0 in any of these callers. */
-    public boolean isRaised(String gauge, String service, List<String> names) {
-        String query = "?service=" + service + "&callers=" + String.join(",", names);
-        return Integer.parseInt(request("GET", callers.port(), "/gauges/" + gauge + query, "").join()) > 0;
+    /** Returns the instances of these services that a caller names. See {@code Callers.named} of the application. */
+    public List<String> named(String caller, List<String> services) {
+        String path = "/callers/" + caller + "/named?services=" + String.join(",", services);
+        return request("GET", callers.port(), path, "").join().lines().toList();
     }
 
     /** Makes the calls of a plan. See {@code Callers.play} of the application. */

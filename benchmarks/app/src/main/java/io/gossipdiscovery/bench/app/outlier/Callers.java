@@ -1,6 +1,5 @@
 package io.gossipdiscovery.bench.app.outlier;
 
-import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +13,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.WebApplicationType;
@@ -42,7 +42,7 @@ class Callers {
     private static final Pattern PORT = Pattern.compile("\\d+");
 
     private final Map<String, Client> clients = new ConcurrentHashMap<>();
-    private final Map<String, MeterRegistry> meters = new ConcurrentHashMap<>();
+    private final Map<String, ApplicationContext> contexts = new ConcurrentHashMap<>();
 
     /** Has no limit, so that a call never waits for an earlier one. */
     private final ThreadPoolExecutor threads =
@@ -75,17 +75,17 @@ class Callers {
                 .properties(properties.lines().toArray(String[]::new))
                 .run(arguments);
         clients.put(name, context.getBean(Client.class));
-        meters.put(name, context.getBean(MeterRegistry.class));
+        contexts.put(name, context);
     }
 
-    /** Returns the number of these callers whose gauge for a service is above 0. */
-    @GetMapping("/gauges/{gauge}")
-    String raised(@PathVariable String gauge, @RequestParam String service, @RequestParam List<String> callers) {
-        return Long.toString(callers.stream()
-                .map(it -> Objects.requireNonNull(meters.get(it), it))
-                .map(it -> it.find(gauge).tag("gossip.service", service).gauges())
-                .filter(gauges -> gauges.stream().anyMatch(it -> it.value() > 0))
-                .count());
+    /** Returns a line for each instance of these services that a caller names. See {@link NamedInstances}. */
+    @GetMapping("/callers/{name}/named")
+    String named(@PathVariable String name, @RequestParam List<String> services) {
+        ApplicationContext caller = Objects.requireNonNull(contexts.get(name), name);
+        return services.stream()
+                .flatMap(it -> NamedInstances.of(caller, it))
+                .distinct()
+                .collect(Collectors.joining("\n"));
     }
 
     /**

@@ -17,7 +17,7 @@ import reactor.netty.resources.ConnectionProvider;
 @EnableAutoConfiguration
 class ReactiveCallerApplication {
     /** A call fails if it has waited this long for a connection of the pool. */
-    private static final Duration ACQUIRE_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration ACQUIRE_TIMEOUT = Duration.ofMillis(400);
 
     @Bean
     @LoadBalanced
