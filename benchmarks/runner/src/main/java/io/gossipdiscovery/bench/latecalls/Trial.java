@@ -93,8 +93,11 @@ final class Trial {
                 .mapToObj(i -> new Ended(plan.get(i), Call.parse(plan.get(i).request().dueNanos(), answers.get(i), ports)))
                 .toList();
         write(ended, directory.resolve(name + ".csv"));
-        requireAllInstances(ended);
-        return count(ended, named);
+        Result result = count(ended, named);
+        if (!result.isDisturbed()) {
+            requireAllInstances(ended);
+        }
+        return result;
     }
 
     private List<Planned> plan(long seed) {
