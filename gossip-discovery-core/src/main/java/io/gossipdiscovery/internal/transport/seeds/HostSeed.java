@@ -13,8 +13,10 @@ import java.util.stream.Stream;
 
 /**
  * A seed of the form {@code host} or {@code host:port}, with an IP address or a name as the host.
+ *
+ * @param isList whether the seed has the prefix {@code dns:}, and so names a list of nodes that may be empty
  */
-record HostSeed(HostPort address) implements SeedSource {
+record HostSeed(HostPort address, boolean isList) implements SeedSource {
 
     /**
      * Reads a host with a port, or one without, which stands for all default ports.
@@ -24,7 +26,7 @@ record HostSeed(HostPort address) implements SeedSource {
     static HostSeed of(String text) {
         return HostPort.parse(text)
                 .filter(it -> it.port() != 0)
-                .map(HostSeed::new)
+                .map(it -> new HostSeed(it, false))
                 .orElseThrow(() -> new IllegalArgumentException(
                         "seeds must be host:port, such as 10.0.0.8:7946, seeds.example:7946 or [::1]:7946, or srv:name or file:path, but one is '"
                                 + text + "'"));
@@ -32,6 +34,11 @@ record HostSeed(HostPort address) implements SeedSource {
 
     private IntStream ports() {
         return address.hasPort() ? IntStream.of(address.port()) : DefaultSeeds.ports();
+    }
+
+    /** Returns whether a seed names a host that should always have an address. */
+    static boolean isPlain(SeedSource source) {
+        return source instanceof HostSeed seed && !seed.isList;
     }
 
     /** Returns whether a seed is an IP address, which needs no lookup. */

@@ -12,9 +12,10 @@ import java.util.function.Predicate;
  * @param source the text of the seed in the settings, or the {@code toString} of its source
  * @param addresses the last addresses that it gave
  * @param failure why the last lookup failed, or empty
- * @param isUnreadable whether the seed is a file that is missing or invalid
+ * @param isMissing whether the seed lacks something that even the first node of a cluster would find: it is a plain
+ *     host name without an address, or a file that is missing or invalid
  */
-public record SeedLookup(String source, List<Address> addresses, String failure, boolean isUnreadable) {
+public record SeedLookup(String source, List<Address> addresses, String failure, boolean isMissing) {
 
     private static final String PENDING = "no answer yet";
 
@@ -29,11 +30,11 @@ public record SeedLookup(String source, List<Address> addresses, String failure,
                 source.toString(),
                 earlier,
                 failure,
-                source instanceof FileSeed && cause instanceof IllegalArgumentException);
+                HostSeed.isPlain(source) || (source instanceof FileSeed && cause instanceof IllegalArgumentException));
     }
 
     static SeedLookup pending(SeedSource source) {
-        return new SeedLookup(source.toString(), List.of(), PENDING, false);
+        return new SeedLookup(source.toString(), List.of(), PENDING, HostSeed.isPlain(source));
     }
 
     /** Returns the addresses that a new node would find, which are none if the last lookup has failed. */

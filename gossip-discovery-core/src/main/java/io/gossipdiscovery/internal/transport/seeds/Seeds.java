@@ -20,6 +20,9 @@ import org.slf4j.Logger;
  * addresses stay in use. Thread-safe.
  */
 public final class Seeds implements SeedSource {
+    private static final String UNKNOWN_NAME_ADVICE =
+            "A seed name without an address may be a typo. If it gets its address only later, write it as dns:name:port, or set gossip.discovery.join.start-alone to true in an application that may start first.";
+
     private static final String SRV = "srv:";
     private static final String DNS = "dns:";
     private static final Logger log = BackgroundLog.getLogger(Seeds.class);
@@ -59,7 +62,8 @@ public final class Seeds implements SeedSource {
      *
      * <ul>
      *   <li>{@code host:port}: an IP address, or a name. Every address of the name is a seed.
-     *   <li>{@code dns:name}: the same as {@code name:ownPort}.
+     *   <li>{@code dns:name}: the same as {@code name:ownPort}, but the name may have no address
+     *       while the first node starts. It may also have a port.
      *   <li>{@code srv:name}: the hosts and ports in the DNS SRV records of a fully qualified name.
      *   <li>{@code file:path}: a {@linkplain FileSeed file} with seeds of the other forms.
      *   <li>{@code host}: whichever node of that machine has one of the {@link DefaultSeeds default
@@ -79,7 +83,7 @@ public final class Seeds implements SeedSource {
         // In dns:7946, dns is the name of the host.
         return text.matches(DNS + "(?!\\d+$).+")
                 ? new HostSeed(
-                        HostSeed.of(text.substring(DNS.length())).address().orPort(ownPort))
+                        HostSeed.of(text.substring(DNS.length())).address().orPort(ownPort), true)
                 : HostSeed.of(text);
     }
 
@@ -227,7 +231,11 @@ public final class Seeds implements SeedSource {
                 }
                 answer = SeedLookup.failed(source, answer.addresses(), e);
                 if (!isFailing) {
-                    log.warn("Cannot look up seed {}: {}", source, answer.failure());
+                    log.warn(
+                            "Cannot look up seed {}: {}{}",
+                            source,
+                            answer.failure(),
+                            HostSeed.isPlain(source) ? ". " + UNKNOWN_NAME_ADVICE : "");
                 }
                 isFailing = true;
             } finally {

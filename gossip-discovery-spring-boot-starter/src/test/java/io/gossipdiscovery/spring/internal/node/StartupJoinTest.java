@@ -176,6 +176,20 @@ class StartupJoinTest {
         assertThat(run).isNotDone();
     }
 
+    /** A label of this length is invalid, so no resolver sends a query for it. */
+    @Test
+    void aMistypedSeedStallsTheRolloutAndEachWarningNamesBothFixes(CapturedOutput output) {
+        CompletableFuture<ConfigurableApplicationContext> run =
+                run("join.timeout=50ms", "seeds=" + "a".repeat(64) + ".invalid:7946");
+
+        await().atMost(LIMIT).until(() -> run.isDone() || output.getAll().contains("it is no seed itself"));
+
+        assertThat(run).isNotDone();
+        assertThat(output.getAll().lines().filter(it -> it.contains("WARN") && it.contains("seed")))
+                .hasSize(2)
+                .allSatisfy(it -> assertThat(it).contains("typo", "dns:name:port", "join.start-alone"));
+    }
+
     @Test
     void aJobThatIsRejectedContinuesAfterTheTimeout(CapturedOutput output) {
         seeds.set(List.of(startStock("security.key=" + KEY)));
