@@ -53,6 +53,22 @@ class KubernetesPageIT {
     }
 
     @Test
+    void theComponentGivesAClientOnlyItsOwnLabel(Shop shop) throws IOException {
+        FileSystemUtils.copyRecursively(Namespace.MANIFESTS, directory);
+        write(
+                "orders.yaml",
+                DEPLOYMENT.replace("{name: orders}, spec", "{name: orders, annotations: {gossip: client}}, spec"));
+        write(
+                "kustomization.yaml",
+                "resources: [orders.yaml]\n" + guide.block("components").text());
+
+        JsonNode pod = render(shop, "kubectl kustomize .");
+
+        assertThat(pod.requiredAt("/metadata/labels").toString()).isEqualTo("{\"gossip-client\":\"shop\"}");
+        assertThat(pod.requiredAt("/spec").toString()).contains("shop-gossip", "gossip-key");
+    }
+
+    @Test
     void thePageAndTheCommandLineWorkThroughAForwardedPort(Shop shop) throws IOException {
         List<String> orders = shop.awaitOrders();
         write("cluster.key", shop.key());
