@@ -16,9 +16,10 @@ class ReadmeIT extends GuideWalkthrough {
                 .build(network, "orders.jar", Set.of(STARTER), text("spring.application.name"));
         Machine laptop = on("10.0.0.8");
 
-        laptop.start("java -jar orders.jar");
-        laptop.start("java -jar orders.jar --server.port=8081");
+        text("java -jar").lines().forEach(laptop::start);
 
         laptop.awaitOutput(text("curl"), "orders has 2 instances", "\"status\":\"UP\"", "\"port\":8081");
+        // The second instance has only the application.yaml, as it would be deployed.
+        laptop.awaitOutput("curl -s localhost:8081/actuator/gossip", "\"status\":404");
     }
 }

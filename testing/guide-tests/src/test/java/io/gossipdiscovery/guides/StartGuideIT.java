@@ -1,6 +1,7 @@
 package io.gossipdiscovery.guides;
 
 import static io.gossipdiscovery.guides.Dependency.STARTER;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
@@ -16,6 +17,7 @@ class StartGuideIT extends GuideWalkthrough {
         ExampleCode.file(text("class OrdersApplication"))
                 .build(network, "orders.jar", Set.of(STARTER), text("name: orders"));
         ExampleCode.file(text("class ShopApplication")).build(network, "shop.jar", Set.of(STARTER), text("name: shop"));
+        assertThat(text("name: shop")).as("the file that gets deployed").doesNotContain("exposure");
         Machine laptop = on("10.0.0.8");
 
         List<Server> servers = text("java -jar").lines().map(laptop::start).toList();

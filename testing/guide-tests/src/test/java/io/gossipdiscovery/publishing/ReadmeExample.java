@@ -58,7 +58,11 @@ final class ReadmeExample {
     }
 
     Program start(String id) throws IOException {
-        return new Program(project, "--gossip.discovery.instance-id=" + id, "--gossip.discovery.cluster=" + cluster);
+        return new Program(
+                project,
+                find(Pattern.compile("java -jar \\S+ (--management\\S+)"), readme),
+                "--gossip.discovery.instance-id=" + id,
+                "--gossip.discovery.cluster=" + cluster);
     }
 
     private List<String> blocks(String language) {
