@@ -10,6 +10,7 @@ import { test } from 'node:test';
 import { measuredText } from '../../main/js/page/facts/call-graph.js';
 import { setCalls } from '../../main/js/page/facts/calls.js';
 import { readCluster } from '../../main/js/page/facts/cluster.js';
+import { reasonText } from '../../main/js/page/facts/states.js';
 import { clockWithSeconds, exactDuration } from '../../main/js/page/facts/text.js';
 import { drawPage } from '../../main/js/page/sections/frame.js';
 import { drawPanel } from '../../main/js/page/sections/panel.js';
@@ -67,6 +68,14 @@ test('each view can be drawn, in English', () => {
             MISTAKES.forEach(mistake => assert.doesNotMatch(line, mistake));
         }
     });
+});
+
+test('an instance that waits or is out of service says what its check has found', () => {
+    for (const state of ['STARTING', 'OUT_OF_SERVICE']) {
+        const instance = { state, started: NOW, member: { failingCheck: 'Its status file is empty.' } };
+        assert.match(reasonText([instance], NOW), /\. Its status file is empty\.$/);
+        assert.match(reasonText([{ ...instance, member: {} }, instance], NOW), /One of them reports: Its status file/);
+    }
 });
 
 test('an entry of the last hour has no version, count or time that its events lack', () => {

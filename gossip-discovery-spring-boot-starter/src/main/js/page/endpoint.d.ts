@@ -247,6 +247,7 @@ export interface MemberDescriptor {
     labels: Record<string, string>;
     services: string[];
     failingIndicators?: string[];
+    failingCheck?: string;
     evidence?: FailureEvidence;
     reporters?: number;
     deadAt?: Instant;
@@ -326,7 +327,8 @@ export type ProblemKind =
     | 'SEEDS_LOST'
     | 'KEY_REJECTED'
     | 'INDICATORS_FAIL'
-    | 'PEER_REJECTED';
+    | 'PEER_REJECTED'
+    | 'CHECK_FAILS';
 
 export interface RejectedSender {
     from: string;

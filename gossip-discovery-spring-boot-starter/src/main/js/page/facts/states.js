@@ -118,14 +118,16 @@ function stateReasonText(instances, now) {
     const [first] = instances;
     const isOne = instances.length === 1;
     const since = Math.min(...instances.map(it => it.since ?? now));
+    const check = instances.find(it => it.member.failingCheck)?.member.failingCheck;
+    const found = check ? ` ${isOne ? '' : 'One of them reports: '}${check}` : '';
     switch (first.state) {
         case 'STARTING':
-            return isOne ? `Started ${duration(now - first.started)} ago, not ready yet.` : 'Not ready yet.';
+            return `${isOne ? `Started ${duration(now - first.started)} ago, not` : 'Not'} ready yet.${found}`;
         case 'DRAINING':
             return isOne ? 'Finishing its calls before it stops.' : 'Finishing their calls before they stop.';
         case 'OUT_OF_SERVICE': {
             const time = since < now ? ` at ${clock(since)}` : '';
-            return `Taken out of service${first.override ? ' by an operator' : ''}${time}.`;
+            return `Taken out of service${first.override ? ' by an operator' : ''}${time}.${found}`;
         }
         case 'UNKNOWN':
             return 'Reported a status that this version does not know.';

@@ -80,7 +80,7 @@ function listCauses(instances, { rollouts, now }) {
     /** @param {Instance} it */
     const causeOf = it => {
         const isReplaced = ['STARTING', 'DRAINING'].includes(it.state) && inRollout.has(it.service);
-        return isReplaced ? 'rollout' : `${it.reason} ${it.state} ${it.member.evidence}`;
+        return isReplaced && !it.member.failingCheck ? 'rollout' : `${it.reason} ${it.state} ${it.member.evidence}`;
     };
     return [...Map.groupBy(instances, it => (isFew ? it.key : causeOf(it)))]
         .sort(([, a], [, b]) => urgency(a, now) - urgency(b, now))

@@ -7,6 +7,7 @@ import io.gossipdiscovery.spring.internal.discovery.ApplicationRouting;
 import io.gossipdiscovery.spring.internal.loadbalancer.Balancers;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
+import io.gossipdiscovery.spring.internal.serviceregistry.HealthPathCheck;
 import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.serviceregistry.GossipServiceRegistry;
 import java.util.Optional;
@@ -85,9 +86,12 @@ public final class GossipActuatorAutoConfiguration {
         @ConditionalOnMissingBean(name = "gossipHealthIndicator")
         @ConditionalOnEnabledHealthIndicator("gossip")
         GossipHealthIndicator gossipHealthIndicator(
-                NodeLifecycle node, StartupJoin join, GossipDiscoveryProperties properties) {
+                NodeLifecycle node, StartupJoin join, HealthPathCheck pathCheck, GossipDiscoveryProperties properties) {
             return new GossipHealthIndicator(
-                    node, join, new Status(properties.health().isolatedStatus().strip()));
+                    node,
+                    join,
+                    pathCheck,
+                    new Status(properties.health().isolatedStatus().strip()));
         }
 
         /**

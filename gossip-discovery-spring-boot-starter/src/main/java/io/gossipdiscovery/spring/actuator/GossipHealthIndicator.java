@@ -10,6 +10,7 @@ import io.gossipdiscovery.spring.discovery.GossipServiceInstance;
 import io.gossipdiscovery.spring.internal.actuator.SelfDescriptor.Encryption;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
 import io.gossipdiscovery.spring.internal.node.StartupJoin;
+import io.gossipdiscovery.spring.internal.serviceregistry.HealthPathCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +24,7 @@ import org.springframework.boot.health.contributor.Status;
 
 /**
  * Reports the node's health. A node without peers is {@code UP}, because the first node of a
- * cluster starts alone. While the start waits for other nodes, it is {@code OUT_OF_SERVICE}. A node that has failed or makes no progress is {@code DOWN}. Thread-safe.
+ * cluster starts alone. While the start waits for other nodes or for its health path, it is {@code OUT_OF_SERVICE}. A node that has failed or makes no progress is {@code DOWN}. Thread-safe.
  *
  * @since 0.1.0
  */
@@ -33,6 +34,7 @@ public final class GossipHealthIndicator implements HealthIndicator, AopInfrastr
 
     private final NodeLifecycle node;
     private final StartupJoin join;
+    private final HealthPathCheck pathCheck;
     private final Status isolated;
 
     /**
@@ -40,9 +42,10 @@ public final class GossipHealthIndicator implements HealthIndicator, AopInfrastr
      *
      * @param isolated status to report while this node has peers but none of them replies
      */
-    GossipHealthIndicator(NodeLifecycle node, StartupJoin join, Status isolated) {
+    GossipHealthIndicator(NodeLifecycle node, StartupJoin join, HealthPathCheck pathCheck, Status isolated) {
         this.node = node;
         this.join = join;
+        this.pathCheck = pathCheck;
         this.isolated = isolated;
     }
 
@@ -61,6 +64,7 @@ public final class GossipHealthIndicator implements HealthIndicator, AopInfrastr
                 .failure()
                 .map(reason -> Health.down().withDetail("reason", reason))
                 .orElseGet(() -> join.reasonToWait()
+                        .or(pathCheck::failure)
                         .map(it -> Health.outOfService().withDetail("notReady", it))
                         .orElseGet(() -> Health.status(diagnostics.isIsolated() ? isolated : Status.UP)));
         if (running.calls().isPresent()) { // without that module, an empty list would suggest that somebody has checked

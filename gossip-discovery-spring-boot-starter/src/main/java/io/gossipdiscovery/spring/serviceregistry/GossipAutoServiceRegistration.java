@@ -10,6 +10,7 @@ import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyExcept
 import io.gossipdiscovery.spring.internal.properties.OldRegistryOptOutCheck;
 import io.gossipdiscovery.spring.internal.properties.UnknownPropertiesCheck;
 import io.gossipdiscovery.spring.internal.serviceregistry.AdditionalServices;
+import io.gossipdiscovery.spring.internal.serviceregistry.HealthPathCheck;
 import io.gossipdiscovery.spring.internal.serviceregistry.OwnInstance;
 import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.properties.RegistrationProperties.InitialStatus;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +61,7 @@ public final class GossipAutoServiceRegistration
     private final GossipServiceRegistry registry;
     private final GossipRegistration main;
     private final OwnInstance own;
+    private final HealthPathCheck pathCheck;
 
     private List<GossipRegistration> registrations = List.of();
     private InstanceStatus readiness = InstanceStatus.STARTING;
@@ -77,12 +80,14 @@ public final class GossipAutoServiceRegistration
             GossipDiscoveryProperties properties,
             GossipServiceRegistry registry,
             GossipRegistration main,
-            OwnInstance own) {
+            OwnInstance own,
+            HealthPathCheck pathCheck) {
         this.context = context;
         this.properties = properties;
         this.registry = registry;
         this.main = main;
         this.own = own;
+        this.pathCheck = pathCheck;
         // The instance must not be UP if another bean registers it before the web server has started.
         registry.update(main, state(List.of(main), false));
     }
@@ -132,8 +137,8 @@ public final class GossipAutoServiceRegistration
     }
 
     /**
-     * Maps Spring's readiness state to the instance status. At startup, also waits until other
-     * nodes know that the application is ready, because a deployment may stop the old instance as
+     * Maps Spring's readiness state to the instance status. At startup, first waits for the check of
+     * {@code registration.health-check-path}, and then until other nodes know that the application is ready, because a deployment may stop the old instance as
      * soon as this one is ready.
      */
     @Override
@@ -141,12 +146,23 @@ public final class GossipAutoServiceRegistration
         if (event.getSource() instanceof ApplicationContext source && source != context) {
             return; // Ignore events that have propagated from a child context.
         }
-        boolean isReady = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
-        if (!isReady) {
+        if (event.getState() != ReadinessState.ACCEPTING_TRAFFIC) {
             refuseTraffic();
-        } else if (setReadiness(InstanceStatus.UP) == InstanceStatus.STARTING) {
+            return;
+        }
+        // An instance without a port has no server to check.
+        if (hasStarted && main.getPort() > 0) {
+            pathCheck.await(main.getUri());
+        }
+        if (setReadiness(InstanceStatus.UP) == InstanceStatus.STARTING) {
             registry.awaitVisible();
         }
+    }
+
+    /** Returns false, because the application must not become ready while this listener waits. */
+    @Override
+    public boolean supportsAsyncExecution() {
+        return false;
     }
 
     /**
@@ -209,7 +225,10 @@ public final class GossipAutoServiceRegistration
      */
     synchronized List<String> reasonsForNoCalls() {
         List<String> reasons = new ArrayList<>();
-        if (readiness == InstanceStatus.STARTING) {
+        Optional<String> failure = pathCheck.failure();
+        if (failure.isPresent()) {
+            reasons.add("it waits for " + PREFIX + ".registration.health-check-path. " + failure.get());
+        } else if (readiness == InstanceStatus.STARTING) {
             reasons.add(
                     "it has not published ReadinessState.ACCEPTING_TRAFFIC. SpringApplication does so after all runners and listeners have returned, so move work that never ends to a thread of its own.");
         } else if (readiness != InstanceStatus.UP) {

@@ -7,6 +7,7 @@ import io.gossipdiscovery.spring.internal.node.StartupJoin;
 import io.gossipdiscovery.spring.internal.properties.ConditionalOnSwitches;
 import io.gossipdiscovery.spring.internal.properties.LeftoverProperties;
 import io.gossipdiscovery.spring.internal.properties.OldRegistryOptOutCheck;
+import io.gossipdiscovery.spring.internal.serviceregistry.HealthPathCheck;
 import io.gossipdiscovery.spring.internal.serviceregistry.OwnInstance;
 import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import org.springframework.beans.factory.ObjectProvider;
@@ -23,6 +24,7 @@ import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
@@ -105,16 +107,24 @@ public final class GossipServiceRegistryConfiguration {
             GossipDiscoveryProperties properties,
             GossipServiceRegistry registry,
             GossipRegistration registration,
-            OwnInstance own) {
-        return new GossipAutoServiceRegistration(context, properties, registry, registration, own);
+            OwnInstance own,
+            HealthPathCheck pathCheck) {
+        return new GossipAutoServiceRegistration(context, properties, registry, registration, own, pathCheck);
+    }
+
+    @Bean("gossip.healthPathCheck")
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+    HealthPathCheck gossipHealthPathCheck(
+            ConfigurableApplicationContext context, NodeLifecycle node, GossipDiscoveryProperties properties) {
+        return new HealthPathCheck(context, node, properties.registration().healthCheckPath());
     }
 
     @Bean("gossip.statusFileCheck")
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     @ConditionalOnGossipRegistration
     StatusFileCheck gossipStatusFileCheck(
-            GossipAutoServiceRegistration registration, GossipDiscoveryProperties properties) {
-        return new StatusFileCheck(registration, properties.registration().statusFile());
+            GossipAutoServiceRegistration registration, NodeLifecycle node, GossipDiscoveryProperties properties) {
+        return new StatusFileCheck(registration, node, properties.registration().statusFile());
     }
 
     /**

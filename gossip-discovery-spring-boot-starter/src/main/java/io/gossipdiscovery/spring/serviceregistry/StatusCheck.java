@@ -24,7 +24,7 @@ abstract class StatusCheck implements SmartLifecycle, AopInfrastructureBean {
     private static final Logger log = BackgroundLog.getLogger(StatusCheck.class);
 
     /** The number of checks that may hang at the same time. At the limit, no further one begins. */
-    private static final int MAX_HANGING = 64;
+    static final int MAX_HANGING = 64;
 
     private final AtomicBoolean hasThrown = new AtomicBoolean();
     private final GossipAutoServiceRegistration registration;

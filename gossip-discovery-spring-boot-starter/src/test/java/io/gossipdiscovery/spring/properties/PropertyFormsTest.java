@@ -74,6 +74,7 @@ class PropertyFormsTest {
             "security.key-file",
             "registration.status-file",
             "registration.health-group",
+            "registration.health-check-path",
             "health.isolated-status",
             "load-balancer.fallback");
 

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.spring.serviceregistry;
 
 import static io.gossipdiscovery.applications.SmallApplication.small;
+import static io.gossipdiscovery.applications.SmallApplication.smallWithEndpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -11,14 +12,20 @@ import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.InstanceStatus;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +36,7 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.web.client.RestClient;
 
 /** Instances that are registered and ready, but get no calls until they are promoted. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -132,6 +140,83 @@ class OutOfServiceTest {
         registration.start();
 
         assertThat(statuses(shop)).containsExactly(InstanceStatus.OUT_OF_SERVICE);
+    }
+
+    @Test
+    void theLogAndThePageSayThatTheFileIsEmpty(CapturedOutput output) throws IOException {
+        Path file = Files.writeString(folder.resolve("status"), "\n");
+        ConfigurableApplicationContext shop = applications.start(
+                "shop",
+                smallWithEndpoints(),
+                "management.endpoints.web.exposure.include=gossip",
+                "gossip.discovery.registration.status-file=" + file);
+        RestClient page = RestClient.create("http://127.0.0.1:" + Applications.port(shop) + "/actuator/gossip");
+        Callable<String> report = () -> page.get().retrieve().body(String.class);
+
+        await().atMost(LIMIT).until(report, it -> it.contains("\"failingCheck\":\"Its status file is empty.\""));
+        assertThat(output).containsOnlyOnce("is empty, so this instance is out of service");
+
+        Files.writeString(file, "OUT_OF_SERVICE");
+        await().atMost(LIMIT).until(report, it -> !it.contains("failingCheck"));
+    }
+
+    /** A pipe without a writer blocks its readers, as a stalled mount does. */
+    @Test
+    @Tag("release")
+    @Tag("linux")
+    @EnabledOnOs(OS.LINUX)
+    void theLastStatusStaysWhileReadsHang(CapturedOutput output) throws Exception {
+        Path file = Files.writeString(folder.resolve("status"), "UP");
+        Path pipe = pipe();
+        ConfigurableApplicationContext shop =
+                applications.start("shop", small(), "gossip.discovery.registration.status-file=" + file);
+
+        Files.move(Files.createLink(folder.resolve("link"), pipe), file, StandardCopyOption.ATOMIC_MOVE);
+        try {
+            // So many reads outlast the time after which a hanging health check takes an instance out.
+            await().atMost(LIMIT.multipliedBy(2))
+                    .failFast(() -> assertThat(statuses(shop)).containsExactly(InstanceStatus.UP))
+                    .until(() -> hangingReads() >= 8);
+            assertThat(output).containsOnlyOnce("so the status UP applies. Reading it takes more than");
+
+            Files.move(Files.writeString(folder.resolve("new"), "no"), file, StandardCopyOption.ATOMIC_MOVE);
+            awaitStatus(shop, InstanceStatus.DRAINING);
+            shop.close();
+            assertThat(hangingReads()).isPositive();
+        } finally {
+            new RandomAccessFile(pipe.toFile(), "rw").close();
+        }
+    }
+
+    /** Spring cannot shut down a context while it is starting. */
+    @Test
+    @Tag("release")
+    @Tag("linux")
+    @EnabledOnOs(OS.LINUX)
+    void aFirstReadThatHangsEndsTheStart(CapturedOutput output) throws Exception {
+        Path pipe = pipe();
+        try {
+            assertThatThrownBy(
+                    () -> applications.start("shop", small(), "gossip.discovery.registration.status-file=" + pipe));
+            assertThat(output).contains("registration.status-file is", "Check its file system");
+        } finally {
+            new RandomAccessFile(pipe.toFile(), "rw").close();
+        }
+    }
+
+    private Path pipe() throws IOException, InterruptedException {
+        Path pipe = folder.resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        return pipe;
+    }
+
+    private static long hangingReads() {
+        return Thread.getAllStackTraces().entrySet().stream()
+                .filter(it -> it.getKey().getName().startsWith("gossip-status"))
+                .filter(it -> Stream.of(it.getValue())
+                        .anyMatch(frame -> frame.getClassName().endsWith(".TextFile")))
+                .count();
     }
 
     @Test

@@ -17,6 +17,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The problems of a node in its metadata. */
 class ProblemRecordTest {
@@ -26,10 +28,13 @@ class ProblemRecordTest {
 
     private final List<String> dropped = new ArrayList<>();
 
-    @Test
-    void theLongestProblemsOfAllKindsFitAndAreReadAgain() {
+    /** Only an agent has a bridge, and only an application has checks. */
+    @ParameterizedTest
+    @EnumSource(names = {"BRIDGE_OPEN", "CHECK_FAILS"})
+    void theLongestProblemsOfAllKindsFitAndAreReadAgain(ProblemKind impossible) {
         List<NodeProblem> all = Arrays.stream(ProblemKind.values())
                 .filter(ProblemKind::isAnnounced)
+                .filter(kind -> kind != impossible)
                 .flatMap(kind -> kind == ProblemKind.MISSING_SERVICE
                         ? Stream.of(".", "..", "?").map(it -> new NodeProblem(kind, it + "?".repeat(100 - it.length())))
                         : Stream.of(new NodeProblem(kind, "\u20ac\n".repeat(500))))

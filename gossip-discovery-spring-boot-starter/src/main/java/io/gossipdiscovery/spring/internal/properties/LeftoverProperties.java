@@ -82,6 +82,8 @@ public final class LeftoverProperties {
         }
         it.consulName(consul);
         it.value(consul + "instance-zone", "zone");
+        it.value(consul + "health-check-path", "registration.health-check-path");
+        it.value(consul + "health-check-url", "registration.health-check-path");
         it.metadata(consul + "metadata");
 
         String nacos = "spring.cloud.nacos.discovery.";

@@ -136,6 +136,7 @@ public final class TestIsolation implements EnvironmentPostProcessor, Ordered {
         settings.put(PREFIX + ".advertise.address", "");
         settings.put(PREFIX + ".advertise.port", 0);
         settings.put(PREFIX + ".join.ready-seeds", "");
+        settings.put(PREFIX + ".registration.health-check-path", ""); // a test may have no server, or other ports
         settings.put(PREFIX + ".security.mode", "none"); // so that a test creates no key in the user's home
         settings.put(PREFIX + ".security.key", "");
         settings.put(PREFIX + ".security.key-file", "");

@@ -29,6 +29,8 @@ class LeftoverPropertiesTest {
             eureka.instance.metadataMap.API_VERSION, metadata.* (with the same keys), metadata.API_VERSION
             eureka.instance.metadata-map[management.context-path], metadata.* (with the same keys), metadata[management.context-path]
             spring.cloud.consul.discovery.hostname, registration.host, registration.host
+            spring.cloud.consul.discovery.healthCheckPath, registration.health-check-path, registration.health-check-path
+            spring.cloud.consul.discovery.health-check-url, registration.health-check-path, registration.health-check-path
             spring.cloud.consul.discovery.instance-zone, zone, zone
             spring.cloud.consul.discovery.metadata.gRPC_port, metadata.* (with the same keys), metadata.gRPC_port
             spring.cloud.zookeeper.discovery.instanceHost, registration.host, registration.host

@@ -127,6 +127,8 @@ class TestIsolationTest {
 
         assertThat(alone.getProperty(REQUIRED)).isEqualTo("false");
         assertThat(alone.getProperty("gossip.discovery.join.timeout")).isEqualTo("0s");
+        assertThat(alone.getProperty("gossip.discovery.registration.health-check-path"))
+                .isEmpty();
         assertThat(context(Explicit.class).getEnvironment().getProperty(REQUIRED))
                 .isNull();
     }
