@@ -30,14 +30,14 @@ class ReleaseGuideIT extends GuideWalkthrough {
     void aBlueGreenSwitchOutlastsRestartsOfBothColors() {
         ApplicationJar.write(network.directory().resolve("orders.jar"), "orders", Set.of(STARTER));
         Machine machine = on("10.0.0.8");
-        machine.run(guide.block("UP > blue.status"));
+        machine.run(guide.block("UP > blue.new"));
         String green = text("status-file");
         String blue = green.replace("green", "blue").replace("1.5", "1.4").replace("8082", "8081");
         machine.startApplication("shop", Set.of(STARTER), "management.endpoints.web.exposure.include: gossip");
         List<Server> colors = Stream.of(blue, green).map(machine::start).toList();
         awaitStates(machine, "UP", "OUT_OF_SERVICE");
 
-        machine.run(guide.block("UP > green.status"));
+        machine.run(guide.block("UP > green.new"));
         awaitStates(machine, "OUT_OF_SERVICE", "UP");
 
         colors.get(0).kill();

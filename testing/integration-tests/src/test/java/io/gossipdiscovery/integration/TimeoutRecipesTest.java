@@ -126,6 +126,24 @@ class TimeoutRecipesTest {
         calls.forEach(Thread::interrupt);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 2", "true, 1"})
+    void httpClient5SendsAPostTwiceAfterA503WithoutTheRecipe(boolean hasRecipe, int expected) throws Exception {
+        frozen.forgetHangingCalls();
+        frozen.answerWith("503 Service Unavailable");
+        start(WebApplicationType.SERVLET, hasRecipe ? WithPool.class : Servlet.class);
+        RestClient client = context.getBean(RestClient.Builder.class).build();
+
+        assertThatThrownBy(() -> client.post()
+                        .uri("http://store/")
+                        .body("order")
+                        .retrieve()
+                        .toBodilessEntity())
+                .hasMessageContaining("503");
+
+        assertThat(frozen.arrivals).hasSize(expected);
+    }
+
     private static boolean waitsForThePool(Thread it) {
         return Stream.of(it.getStackTrace())
                 .anyMatch(frame -> frame.getMethodName().equals("acquireEndpoint"));
@@ -139,7 +157,8 @@ class TimeoutRecipesTest {
             return ClientHttpRequestFactoryBuilder.httpComponents()
                     .withConnectionManagerCustomizer(
                             it -> it.setMaxConnPerRoute(200).setMaxConnTotal(1000))
-                    .withDefaultRequestConfigCustomizer(it -> it.setConnectionRequestTimeout(1, SECONDS));
+                    .withDefaultRequestConfigCustomizer(it -> it.setConnectionRequestTimeout(1, SECONDS))
+                    .withHttpClientCustomizer(it -> it.disableAutomaticRetries());
         }
     }
 

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 
@@ -22,6 +24,28 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 @Tag("integration")
 class VersionSwitchTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
+
+    /** With a size limit of zero, a write fails after the file has been emptied, as on a full disk. */
+    @Test
+    @Tag("linux")
+    @EnabledOnOs(OS.LINUX)
+    void aWriteThatFailsLeavesTheStatusAsItWas(@TempDir Path folder) throws Exception {
+        String command = new GuideBlocks(getClass()).block("echo UP").text().replace("/switch/", "");
+        Path file = Files.writeString(folder.resolve("orders-1.5"), "OUT_OF_SERVICE");
+
+        assertThat(run("ulimit -f 0; " + command, folder)).isNotZero();
+        assertThat(file).hasContent("OUT_OF_SERVICE");
+
+        assertThat(run(command, folder)).isZero();
+        assertThat(file).hasContent("UP");
+    }
+
+    private static int run(String script, Path folder) throws IOException, InterruptedException {
+        return new ProcessBuilder("sh", "-c", script)
+                .directory(folder.toFile())
+                .start()
+                .waitFor();
+    }
 
     @Test
     void aSharedFileTakesOneVersionOutOfServiceAlsoAfterARestart(@TempDir Path folder) throws IOException {
