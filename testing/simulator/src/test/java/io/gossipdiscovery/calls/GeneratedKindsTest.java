@@ -48,7 +48,10 @@ class GeneratedKindsTest {
     /** A case is bad if it exceeds round robin by more than this many points. */
     private static final double BAD_EXCESS = 5;
 
-    private static final double TOLERATED_BAD_PERCENT = 1;
+    /** Almost all bad cases are those of a deadlock beside siblings that are already at their limit. */
+    private static final double TOLERATED_BAD_PERCENT = 1.5;
+
+    private static final double TOLERATED_BAD_PERCENT_OF_OTHER_KINDS = 0.3;
 
     /** The mean percentages of failed calls for one kind. */
     private record Means(double roundRobin, double starter, double module) {
@@ -100,6 +103,11 @@ class GeneratedKindsTest {
             softly.assertThat(badOfStarter.size())
                     .as("bad cases of the starter")
                     .isLessThanOrEqualTo(tolerated);
+            for (List<String> bad : List.of(badOfStarter, badOfModule)) {
+                softly.assertThat(bad)
+                        .filteredOn(it -> !it.startsWith(Kind.DEADLOCK_WITH_OVERLOAD.name()))
+                        .hasSizeLessThanOrEqualTo((int) (rows.size() * COUNT * TOLERATED_BAD_PERCENT_OF_OTHER_KINDS / 100));
+            }
             softly.assertThat(badOfModule.size()).as("bad cases of the module").isLessThanOrEqualTo(tolerated);
         });
     }

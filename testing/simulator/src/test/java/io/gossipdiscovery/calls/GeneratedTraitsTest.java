@@ -55,7 +55,7 @@ class GeneratedTraitsTest {
     void aHangingInstanceGetsOnlyTrialsAndIsReported(Trait trait) {
         Results<Scenario> results = run(it -> trait.generate(it, new Fault.Hang()));
 
-        assertThat(share(trait + ", Hang", results)).isLessThanOrEqualTo(trait == Trait.SLOWER_LATER ? 10 : 1.5);
+        assertThat(share(trait + ", Hang", results)).isLessThanOrEqualTo(trait == Trait.SLOWER_LATER ? 5 : 1.5);
         assertThat(results.describe(it -> it.ours().alertingRuns == 0)).isEmpty();
     }
 
