@@ -619,17 +619,20 @@ tests:
         eval_time: 6m30s
         exp_samples: []
 
-  - name: An outage names its caller, and outlasts it
+  - name: An outage names its caller, and ends when that caller can no longer be scraped
     interval: 15s
     input_series:
       - series: gossip_outage_seconds{gossip_cluster="shop", gossip_service="stock", caller="cart", job="cart", instance="a"}
-        values: 0 0 30 45 stale
+        values: 0 60 75 90 stale
       - series: gossip_start_time_seconds{gossip_cluster="shop", gossip_application="cart", job="cart", instance="a"}
         values: 7x3 stale
       - series: up{job="cart", instance="a"}
         values: 1x3 0x60
     alert_rule_test:
       - eval_time: 10m
+        alertname: GossipServiceDown
+        exp_alerts: []
+      - eval_time: 45s
         alertname: GossipServiceDown
         exp_alerts:
           - exp_labels: { severity: critical, gossip_cluster: shop, gossip_service: stock, caller: cart }
@@ -643,6 +646,25 @@ tests:
             exp_annotations:
               summary: No instance of cart can be scraped
               description: Its own alerts are missing meanwhile. If it still runs, take a thread dump, because its threads may all wait for another service.
+
+  - name: A client can be silent, but is no missing member
+    interval: 15s
+    input_series:
+      - series: gossip_start_time_seconds{gossip_cluster="shop", gossip_application="tax", job="tax", instance="a"}
+        values: 7x60
+      - series: gossip_members{gossip_cluster="shop", gossip_application="tax", job="tax", instance="a", status="alive"}
+        values: 1x60
+      - series: gossip_start_time_seconds{gossip_cluster="shop", gossip_application="cart", job="cart", instance="b"}
+        values: 8x24 stale
+      - series: gossip_client_list_age_seconds{gossip_cluster="shop", gossip_application="cart", job="cart", instance="b"}
+        values: 1x24 stale
+      - series: up{job="cart", instance="b"}
+        values: 1x24 0x36
+    promql_expr_test:
+      - expr: group by (alertname) (count_over_time(ALERTS[10m]))
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{alertname="GossipApplicationSilent"}', value: 1 }
 
   - name: Neither a deliberate stop nor one silent instance of two is a silent application
     interval: 15s

@@ -12,7 +12,7 @@ groups:
     rules:
       # The threshold lets the only instance of a service be replaced, and still alerts within two minutes.
       # A "for" clause could not do both, so the nodes export the length of the outage.
-      # The second part keeps the alert between calls that are up to ten minutes apart, and the third while its reporter cannot be scraped.
+      # The second part keeps the alert between calls that are up to ten minutes apart.
       # The label "caller" is set if the service has instances, so the cause may lie on either side.
       - alert: GossipServiceDown
         expr: |
@@ -21,10 +21,6 @@ groups:
           (max by (gossip_cluster, namespace, gossip_service, caller) (max_over_time(gossip_outage_seconds[10m])) >= 85
             and on (gossip_cluster, namespace, gossip_service, caller) ALERTS{alertname="GossipServiceDown", alertstate="firing"}
             and on (gossip_cluster, namespace, gossip_service) (gossip_callable_instances == 0 and last_over_time(gossip_callable_instances[75s])))
-            or
-          max by (gossip_cluster, namespace, gossip_service, caller) (last_over_time(gossip_outage_seconds{caller!=""}[1h]) >= 30
-            and on (job, instance) up == 0
-            and on (job, instance) changes(gossip_start_time_seconds[1h]) == 0)
         labels:
           severity: critical
         annotations:
@@ -125,7 +121,7 @@ groups:
           summary: "An instance of {{ $labels.gossip_service }} fails or is slow"
           description: "Callers send it fewer calls. Their log and their cluster page name it. Fix or restart it."
 
-      # Only the nodes that have run for two minutes and still report count, each of them once, by its start time.
+      # Only the nodes that have run for two minutes and still report count, each of them once, by its start time. A client is no member.
       # A Pushgateway keeps the series of a job that has ended, but tells when they were pushed.
       - alert: GossipMembersMissing
         expr: |
@@ -142,6 +138,8 @@ groups:
               last_over_time(gossip_start_time_seconds[75s]) == gossip_start_time_seconds offset 2m > 0
                 unless on (job, instance)
               time() - push_time_seconds > 75
+                unless on (job, instance)
+              gossip_client_list_age_seconds
             )
           )
         for: 30s

@@ -26,8 +26,8 @@
  *       another call meanwhile.
  *   <li><b>Trials.</b> An instance with a suspicion <i>s</i> above {@code NOISE} = 4 is a <em>suspect</em>, and keeps one
  *       turn in e<sup><i>s</i> − 4</sup>. It also keeps a turn once {@code TRIAL} = 12 s and {@code TRIAL_CALLS} = 100
- *       calls to the service have passed since its last call. After a single failed connection, {@code
- *       FIRST_TRIAL_SHARE} = 10 % of both suffice. {@code Rules.ejectionTime} limits this pause.
+ *       calls to the service have passed since its last call. At first, {@code FIRST_TRIAL_SHARE} = 10 % of both suffice,
+ *       and that pause grows to {@code BACKOFF} = 3 times the length of the fault so far. {@code Rules.ejectionTime} limits this pause.
  *   <li><b>Handover.</b> Up to {@code MAX_ASKED} = 5 random siblings are asked to take any other turn. A sibling takes it
  *       if its suspicion is lower by {@code NOISE}, it has room, and its share of calls without success is at most {@code
  *       DEVIATIONS} = 2 standard deviations higher. That last condition does not apply to the turns of an unreachable
@@ -41,8 +41,8 @@
  * </ol>
  *
  * <p>For example, three instances answer 20 calls a second in 10 ms each, so a call is late after 150 ms. One instance
- * hangs. Each of its late calls adds about 3.6, so it keeps every 25th turn after the second one, and gets one call
- * every 12 seconds after the third. When it answers such a call, its suspicion falls to 5.6, and three further answers
+ * hangs. Each of its late calls adds about 3.6, so it is a suspect after the second one. It then gets a call after 1.2 s,
+ * another 3.6 s later, and then one every 12 s. When it answers such a call, its suspicion falls to 5.6, and three further answers
  * give it its full share. If it answers after a second instead, each success brings it back to 5.6, and it keeps about
  * a fifth of its turns.
  */

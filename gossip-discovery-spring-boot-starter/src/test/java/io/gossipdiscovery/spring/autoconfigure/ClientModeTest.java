@@ -112,6 +112,8 @@ class ClientModeTest {
                         .gauge()
                         .value())
                 .isGreaterThanOrEqualTo(5);
+        assertThat(shop.getBean(MeterRegistry.class).get("gossip.start.time").gauge().value())
+                .isPositive();
         ConfigurableApplicationContext alone = applications.start("gateway", small(), "gossip.discovery.seeds=");
         Files.writeString(seeds, addressOf(alone));
         await().atMost(LIMIT).until(() -> health(shop).contains("has not joined the known members"));

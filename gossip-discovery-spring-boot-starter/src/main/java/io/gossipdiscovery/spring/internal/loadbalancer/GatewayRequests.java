@@ -1,5 +1,6 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
+import org.springframework.cloud.client.loadbalancer.LoadBalancerRequestAdapter;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,7 @@ import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 
-/** Recognizes the requests of Spring Cloud Gateway. */
+/** Recognizes the requests of Spring Cloud Gateway, and those of other clients that need care. */
 public final class GatewayRequests {
     /**
      * The request attributes in which the WebFlux and WebMVC gateways store the instance's URL. They are spelled out,
@@ -41,6 +42,17 @@ public final class GatewayRequests {
         return attributes.get(MVC_SHARED) instanceof Map<?, ?> shared
                 ? !shared.containsKey(MVC_RESPONSE)
                 : !attributes.containsKey(RESPONSE);
+    }
+
+    /** Returns whether a thread waits for the call. Of all clients, only Feign describes no cookies. */
+    static boolean isBlocking(Request<?> request) {
+        RequestData data = dataOf(request);
+        return request instanceof LoadBalancerRequestAdapter
+                || (data != null && (data.getCookies() == null || isOfMvcGateway(data.getAttributes())));
+    }
+
+    private static boolean isOfMvcGateway(@Nullable Map<String, Object> attributes) {
+        return attributes != null && attributes.containsKey(MVC_SHARED);
     }
 
     /** Returns whether a request asks for a WebSocket or for server-sent events. */

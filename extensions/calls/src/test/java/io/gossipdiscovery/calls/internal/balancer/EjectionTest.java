@@ -63,7 +63,7 @@ class EjectionTest {
         stock.failToConnect(REFUSED, "eu", "eu");
         assertThat(stock.call(100)).containsOnly("us");
 
-        stock.callFor(ofSeconds(32));
+        stock.callFor(ofSeconds(22));
 
         assertThat(stock.call(100)).containsOnly("eu");
     }

@@ -113,7 +113,7 @@ class InstanceChooserTest {
     @Test
     void aNewProcessDoesNotInheritTheErrorsOrTheEjectionOfItsAddress() {
         stock.answer(ERROR, "a");
-        stock.callFor(ofSeconds(15));
+        stock.callFor(ofSeconds(20));
         stock.failToConnect(REFUSED, "b");
         stock.answer(SUCCESS, "a");
 
