@@ -8,8 +8,8 @@ import java.time.Duration;
  * @param judgesStatuses whether a quick error, a 4xx or a redirect counts like a late call
  * @param isAdaptive false for strict round robin, which skips only ejected instances
  * @param avoidsUnresponsive whether an overdue ping takes away the turns of an instance, before its calls are late
- * @param ejectionTime the longest time for which an instance is ejected after a failed connection, until it gets a trial
- *     call. Zero disables ejection
+ * @param ejectionTime the longest pause between the trial calls to an instance. With zero, a failed connection ejects
+ *     nothing, and counts only like a late call
  */
 public record Rules(boolean judgesStatuses, boolean isAdaptive, boolean avoidsUnresponsive, Duration ejectionTime) {
     /** The starter's rules, which judge silence and time. */

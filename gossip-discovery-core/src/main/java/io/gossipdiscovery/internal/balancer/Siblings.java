@@ -20,6 +20,9 @@ final class Siblings {
     /** Until the first success, there is no usual duration, and a call is late after this time. */
     private static final long FIRST_LATE_NANOS = SECONDS.toNanos(30);
 
+    /** In this many first rounds, the quicker of two instances sets the standard, whichever has answered first. */
+    private static final int FIRST_ROUNDS = 10;
+
     final Set<TrackedInstance> members = new LinkedHashSet<>();
 
     /** The calls that have not been judged yet, oldest first. */
@@ -39,6 +42,7 @@ final class Siblings {
     private final Tally ofAll = new Tally();
     private final Tally ofUnsuspected = new Tally();
     private int successesUntilUpdate;
+    private long rounds;
 
     /** The sums of the recent calls of some instances. */
     private static final class Tally {
@@ -103,7 +107,8 @@ final class Siblings {
         Arrays.sort(all, 0, measured);
         Arrays.sort(working, 0, ofWorking);
         double lower = ofWorking == 0 ? 0 : working[(ofWorking - 1) / 2];
-        usualNanos = Math.max(lower, Math.min(usualNanos, Math.max(all[measured / 2], established)));
+        double upper = all[(++rounds <= FIRST_ROUNDS ? measured - 1 : measured) / 2];
+        usualNanos = Math.max(lower, Math.min(usualNanos, Math.max(upper, established)));
         successesUntilUpdate = measured;
     }
 }

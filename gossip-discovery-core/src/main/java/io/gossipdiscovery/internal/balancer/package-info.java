@@ -12,17 +12,18 @@
  *       sequence.
  *   <li><b>Late</b> ({@code Siblings}). A call is late once it has waited {@code LATE_FACTOR} = 5 times the usual duration
  *       plus {@code GRACE} = 100 ms, or {@code FIRST_LATE} = 30 s before the first success. The usual duration is the
- *       median of the instances' averages, each of which covers {@code WINDOW} = 100 successes. It does not fall below
- *       the average of an instance that has long served its calls well.
+ *       median of the instances' averages, each of which covers {@code WINDOW} = 100 successes. Between two middle averages, it
+ *       stays where it is, except that it follows the lower one in the {@code FIRST_ROUNDS} = 10 rounds. It does not fall
+ *       below the average of an instance that has long served its calls well.
  *   <li><b>Verdict</b> ({@code Balancer}). Each call is judged once, in the order of the starts. It is bad if it is late
  *       or ends without a response, and good otherwise. A call that the application gives up before an answer is due
  *       gets no verdict. If the {@code Rules} judge statuses, each response but a success is bad at once.
- *   <li><b>Suspicion</b> ({@code TrackedInstance}). Let <i>p</i> be the siblings' share of bad calls plus {@code CHANCE} =
+ *   <li><b>Suspicion</b> ({@code TrackedInstance}). Let <i>p</i> be the siblings' share of bad calls, with one assumed bad call, plus {@code CHANCE} =
  *       0.4 %, and <i>f</i> the {@code FAULTY_SHARE} = 1/3. A bad call adds ln(1 − <i>f</i> + <i>f</i>/<i>p</i>) to the
  *       suspicion, and a good one adds ln(1 − <i>f</i>) = −0.4. The suspicion stays between 0 and {@code MAX_SUSPICION} =
- *       11. A good call or a late success lowers it to at most {@code MAX_SUSPICION_IF_WORKING} = 5.6.
- *   <li><b>Unreachable.</b> After a failed connection, the suspicion is the greatest until the instance answers a later
- *       call. The same holds while a ping is overdue. A connect timeout does not count if the instance has answered
+ *       11. A good call or a late success lowers it to at most {@code MAX_SUSPICION_IF_WORKING} = 5.7.
+ *   <li><b>Unreachable.</b> After a connection that could not be opened, the suspicion is the greatest until the instance answers a later
+ *       call. The same holds while a ping is overdue. A failure other than a refusal does not count if the instance has answered
  *       another call meanwhile.
  *   <li><b>Trials.</b> An instance with a suspicion <i>s</i> above {@code NOISE} = 4 is a <em>suspect</em>, and keeps one
  *       turn in e<sup><i>s</i> − 4</sup>. It also keeps a turn once {@code TRIAL} = 12 s and {@code TRIAL_CALLS} = 100
@@ -41,10 +42,10 @@
  * </ol>
  *
  * <p>For example, three instances answer 20 calls a second in 10 ms each, so a call is late after 150 ms. One instance
- * hangs. Each of its late calls adds about 3.6, so it is a suspect after the second one. It then gets a call after 1.2 s,
- * another 3.6 s later, and then one every 12 s. When it answers such a call, its suspicion falls to 5.6, and three further answers
- * give it its full share. If it answers after a second instead, each success brings it back to 5.6, and it keeps about
- * a fifth of its turns.
+ * hangs. Each of its late calls adds about 3.3, so it is a suspect after the second one. It then gets a call after 1.2 s,
+ * another 3.6 s later, and then one every 12 s. When it answers such a call, its suspicion falls to 5.7, and three further answers
+ * give it its full share. If it answers after a second instead, each success brings it back to 5.7, and it keeps about
+ * a sixth of its turns.
  */
 @NullMarked
 package io.gossipdiscovery.internal.balancer;

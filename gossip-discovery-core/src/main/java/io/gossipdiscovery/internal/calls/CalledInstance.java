@@ -36,10 +36,10 @@ final class CalledInstance {
      */
     private static final int CONFIRMING_CONNECTIONS = 2;
 
-    /** An instance is reported as unresponsive until it has not been called for this time. */
+    /** An instance is reported as unresponsive until it has had no turn for this time. */
     private static final long IDLE_NANOS = MINUTES.toNanos(2);
 
-    /** An instance that has not been called for this time is forgotten. */
+    /** An instance that has had no turn for this time is forgotten. */
     private static final long FORGOTTEN_NANOS = MINUTES.toNanos(5);
 
     final Target target;
@@ -50,14 +50,19 @@ final class CalledInstance {
     final DecayingCounter startedCalls = new DecayingCounter();
 
     long lastCallNanos;
+
+    /** When the instance last had a turn or a call. A suspect has turns, but few calls. */
+    long lastTurnNanos;
+
     boolean wasCalled;
 
     /** The entry whose member is being pinged, until that replies. */
     @Nullable
     CatalogEntry probed;
 
-    /** Whether the catalog has had the instance. One from another registry is forgotten only when it is idle. */
-    boolean wasListed;
+    /** Its entry as last read from the catalog. An instance of another registry has none, and is forgotten when it is idle. */
+    @Nullable
+    CatalogEntry listed;
 
     /** When the instance became an outlier, or null if it is none. */
     @Nullable
@@ -77,6 +82,7 @@ final class CalledInstance {
         this.group = group;
         this.tracked = tracked;
         lastCallNanos = nowNanos;
+        lastTurnNanos = nowNanos;
         upNanos = nowNanos;
         unsuspectedNanos = nowNanos;
     }
@@ -144,7 +150,7 @@ final class CalledInstance {
     }
 
     boolean isIdle(long nowNanos) {
-        return nowNanos - lastCallNanos >= FORGOTTEN_NANOS && tracked.running() == 0;
+        return nowNanos - lastTurnNanos >= FORGOTTEN_NANOS && tracked.running() == 0;
     }
 
     Optional<Ejection> confirmedEjection() {
@@ -165,7 +171,7 @@ final class CalledInstance {
 
     /** Notes the instance's entry in the catalog, and returns the report if it is up but has long answered nothing. */
     Optional<Unresponsive> review(@Nullable CatalogEntry entry, long nowNanos) {
-        wasListed = entry != null;
+        listed = entry;
         if (entry == null || entry.state() != InstanceState.UP) {
             // Gossip explains this silence, and a successor at the same address is not to blame for it.
             upNanos = nowNanos;
@@ -173,7 +179,7 @@ final class CalledInstance {
         }
         if (!isSilent(nowNanos)
                 || lastCallNanos - upNanos < SILENCE_NANOS / 2
-                || nowNanos - lastCallNanos >= IDLE_NANOS) {
+                || nowNanos - lastTurnNanos >= IDLE_NANOS) {
             return Optional.empty();
         }
         Ejection ejection = tracked.ejection();

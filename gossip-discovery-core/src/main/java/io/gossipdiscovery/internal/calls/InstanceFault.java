@@ -9,7 +9,7 @@ public enum InstanceFault {
     UNKNOWN_HOST("it is ejected, because its host name is unknown"),
     TLS("it is ejected, because the TLS handshake fails"),
     BROKEN("it is ejected, because connections to it break"),
-    TIMEOUT_OUTLIER("it gets fewer calls, because they time out more often than on the others");
+    TIMEOUT_OUTLIER("it gets fewer calls, because they fail slowly or time out more often than on the others");
 
     private final String text;
 

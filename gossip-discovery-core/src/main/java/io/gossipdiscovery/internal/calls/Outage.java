@@ -31,7 +31,7 @@ final class Outage {
     /** A 503 after this time is an answer, because Spring ends a long poll with that status after 30 seconds. */
     private static final long LONG_POLL_NANOS = SECONDS.toNanos(25);
 
-    /** The counted calls for which a thread still waits. They stand for the calls that a blocked application cannot make. */
+    /** The late calls for which a thread still waits. They stand for the calls that a blocked application cannot make. */
     private final Set<Call<?>> blocking = Collections.newSetFromMap(new WeakHashMap<>());
 
     /** Whether an instance has ever been listed, or has answered. A gateway may take any other name from a request. */
@@ -95,6 +95,13 @@ final class Outage {
                 clear();
             }
         }
+        if (blocking.size() >= UNANSWERED_CALLS) {
+            // If only some requests hang, the threads are taken one by one, and most of them before the last answer.
+            count(
+                    answeredNanos == null ? firstNanos : answeredNanos,
+                    nowNanos,
+                    UNANSWERED_CALLS - Math.min(unanswered, UNANSWERED_CALLS));
+        }
         lastNanos = blocking.isEmpty() ? lastNanos : nowNanos;
         boolean isEnough =
                 unanswered >= UNANSWERED_CALLS || failed >= FAILED_CALLS || cause == DownService.Cause.NO_INSTANCE;
@@ -116,8 +123,5 @@ final class Outage {
     private void clear() {
         unanswered = 0;
         failed = 0;
-        if (!blocking.isEmpty()) {
-            blocking.clear();
-        }
     }
 }

@@ -16,7 +16,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Has the member of an instance pinged if that instance has served nothing shortly after a call. A frozen instance is
@@ -85,7 +84,8 @@ public final class PingSweep {
         for (Due it : due) {
             synchronized (it.calls.balancer) {
                 if (!waiting.contains(it.entry.node().address()) && it.record.served.unprobedNanos != null) {
-                    probing(it.calls, it.record, it.entry);
+                    it.record.served.unprobedNanos = null;
+                    it.record.probed = it.entry;
                 }
             }
         }
@@ -96,7 +96,8 @@ public final class PingSweep {
 
     private static List<Due> findDue(
             ServiceCalls<?> calls, Catalog catalog, Function<CatalogEntry, PingReply> replyOf, long nowNanos) {
-        List<CalledInstance> overdue = new ArrayList<>();
+        List<Due> due = new ArrayList<>();
+        Map<Target, CatalogEntry> entries = null;
         synchronized (calls.balancer) {
             for (CalledInstance it : calls.awaited) {
                 if (it.probed != null) {
@@ -105,32 +106,21 @@ public final class PingSweep {
                     it.probed = reply == PingReply.RECEIVED ? null : it.probed;
                 }
                 Long since = it.served.unprobedNanos;
-                if (since != null && nowNanos - since >= PATIENCE_NANOS) {
-                    overdue.add(it);
+                if (since == null || nowNanos - since < PATIENCE_NANOS) {
+                    continue;
+                }
+                if (it.listed == null) {
+                    entries = entries == null ? calls.entriesOf(catalog) : entries;
+                    it.listed = entries.get(it.target);
+                }
+                if (it.listed == null) {
+                    it.served.unprobedNanos = null; // it comes from another registry
+                } else {
+                    due.add(new Due(calls, it, it.listed));
                 }
             }
         }
-        Map<Target, CatalogEntry> entries = overdue.isEmpty() ? Map.of() : calls.entriesOf(catalog);
-        List<Due> due = new ArrayList<>();
-        for (CalledInstance it : overdue) {
-            CatalogEntry entry = entries.get(it.target);
-            if (entry == null) {
-                probing(calls, it, null); // it has gone, or comes from another registry
-            } else {
-                due.add(new Due(calls, it, entry));
-            }
-        }
         return due;
-    }
-
-    private static void probing(ServiceCalls<?> calls, CalledInstance it, @Nullable CatalogEntry entry) {
-        synchronized (calls.balancer) {
-            it.served.unprobedNanos = null;
-            it.probed = entry;
-            if (entry == null) {
-                calls.balancer.setPingOverdue(it.tracked, false);
-            }
-        }
     }
 
     private boolean isAnyAwaited() {

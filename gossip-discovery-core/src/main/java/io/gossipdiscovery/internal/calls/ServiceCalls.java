@@ -162,6 +162,7 @@ public final class ServiceCalls<T> {
         synchronized (balancer) {
             CalledInstance known = records.get(target);
             if (known != null) {
+                known.lastTurnNanos = nowNanos;
                 return known;
             }
         }
@@ -269,7 +270,7 @@ public final class ServiceCalls<T> {
             balancer.judgeLateCalls(nowNanos);
             for (CalledInstance it : List.copyOf(records.values())) {
                 CatalogEntry entry = entries.get(it.target);
-                if ((entry == null && it.wasListed) || it.isIdle(nowNanos)) {
+                if ((entry == null && it.listed != null) || it.isIdle(nowNanos)) {
                     forget(it.target);
                 } else {
                     it.review(entry, nowNanos).ifPresent(found::add);

@@ -108,6 +108,36 @@ class CalledServicesTest {
     }
 
     @Test
+    void aQuietCallerKeepsReportingAnInstanceThatItRarelyTries() {
+        for (int second = 0; second < 3600; second += 5) {
+            Call<Integer> call = stock.start(stock.pick());
+            (call.instance() == 1
+                            ? stock.fails(ConnectionFailure.REFUSED)
+                            : stock.ends(Outcome.SUCCESS, CalledInstances.QUICK))
+                    .accept(call);
+            stock.pass(ofSeconds(5));
+            int reported = review(catalog).size();
+
+            assertThat(reported == 1 || second < 600).as("second %d", second).isTrue();
+        }
+    }
+
+    @Test
+    void threadsThatAreTakenOneByOneAreAnOutageAfterTheLastAnswer() {
+        for (int thread = 0; thread < 10; thread++) {
+            Call<Integer> call = stock.start(1);
+            stock.balancer.blocks(call);
+            stock.ends(Outcome.TIMEOUT, ofMinutes(60)).accept(call);
+            stock.callFor(5);
+            assertThat(down()).isEmpty();
+        }
+
+        stock.pass(ofSeconds(90));
+
+        assertThat(down().get(0).length()).isBetween(ofSeconds(90), ofSeconds(91));
+    }
+
+    @Test
     void anOldFailureAndARunningCallAreNoOutage() {
         stock.callFor(10);
         fail(ConnectionFailure.REFUSED);

@@ -232,6 +232,16 @@ class ServiceCallsTest {
     }
 
     @Test
+    void theSlowOneOfTwoInstancesSetsNoStandardByAnsweringFirst() {
+        stock = new CalledInstances(1, 2);
+        stock.behaviors.put(1, stock.ends(Outcome.SUCCESS, ofSeconds(3)));
+        stock.behaviors.get(1).accept(stock.start(1));
+        stock.pass(ofSeconds(3));
+
+        assertThat(share(stock.callFor(120), 1)).isLessThan(0.1);
+    }
+
+    @Test
     void theInstancesOfAnotherBalancerAreNotCompared() {
         for (int i = 0; i < 300; i++) {
             stock.ends(Outcome.SUCCESS, i > 100 && i % 3 == 0 ? ofSeconds(1) : QUICK)

@@ -112,7 +112,10 @@ class ClientModeTest {
                         .gauge()
                         .value())
                 .isGreaterThanOrEqualTo(5);
-        assertThat(shop.getBean(MeterRegistry.class).get("gossip.start.time").gauge().value())
+        assertThat(shop.getBean(MeterRegistry.class)
+                        .get("gossip.start.time")
+                        .gauge()
+                        .value())
                 .isPositive();
         ConfigurableApplicationContext alone = applications.start("gateway", small(), "gossip.discovery.seeds=");
         Files.writeString(seeds, addressOf(alone));

@@ -148,6 +148,7 @@ class LargeClusterController {
                 member.labels(),
                 List.of(service),
                 null,
+                null,
                 member.evidence(),
                 member.reporters(),
                 member.deadAt(),

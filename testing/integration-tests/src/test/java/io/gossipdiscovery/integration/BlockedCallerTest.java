@@ -57,8 +57,14 @@ class BlockedCallerTest {
 
             List<String> expected = client.matches("Web(Client|Flux).*") ? List.of() : List.of(SERVICE);
             await().atMost(LIMIT).untilAsserted(() -> {
-                node.callers().review(node.catalog(), null, System.nanoTime() + Duration.ofMinutes(4).toNanos());
-                assertThat(node.callers().downServices()).map(DownService::service).isEqualTo(expected);
+                node.callers()
+                        .review(
+                                node.catalog(),
+                                null,
+                                System.nanoTime() + Duration.ofMinutes(4).toNanos());
+                assertThat(node.callers().downServices())
+                        .map(DownService::service)
+                        .isEqualTo(expected);
             });
 
             only.answerAgain();

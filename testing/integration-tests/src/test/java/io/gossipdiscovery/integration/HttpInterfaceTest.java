@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
@@ -116,7 +117,8 @@ class HttpInterfaceTest {
                 assertThatRuntimeException().isThrownBy(caller.getBean(Pets.class)::port);
                 return node.callers()
                                 .missingServices()
-                                .toAnnounce(node.catalog(), Instant.now())
+                                .toAnnounce(
+                                        it -> Router.isHealthy(node.catalog().all(it)), Instant.now())
                                 .size()
                         == 2;
             });

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossipdiscovery.internal.calls.MissingServiceTracker;
 import io.gossipdiscovery.internal.calls.MissingServiceTracker.Found;
+import io.gossipdiscovery.internal.catalog.Router;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Node;
 import io.gossipdiscovery.model.Instance;
@@ -51,7 +52,8 @@ class MissingServiceTest {
                         .noneMatch(node -> ((Node) node)
                                 .callers()
                                 .missingServices()
-                                .toAnnounce(node.catalog(), Instant.now())
+                                .toAnnounce(
+                                        it -> Router.isHealthy(node.catalog().all(it)), Instant.now())
                                 .isEmpty());
             });
             awaitReported(observer, "servlet calls " + SERVICE, "reactive calls " + SERVICE);
@@ -71,8 +73,13 @@ class MissingServiceTest {
             assertEachCallerRecords(callers, Found.IN_OTHER_REGISTRY);
 
             assertThat(callers.nodes())
-                    .allSatisfy(node -> assertThat(
-                                    ((Node) node).callers().missingServices().toAnnounce(node.catalog(), Instant.now()))
+                    .allSatisfy(node -> assertThat(((Node) node)
+                                    .callers()
+                                    .missingServices()
+                                    .toAnnounce(
+                                            it -> Router.isHealthy(
+                                                    node.catalog().all(it)),
+                                            Instant.now()))
                             .isEmpty());
         }
     }

@@ -106,7 +106,8 @@ class GeneratedKindsTest {
             for (List<String> bad : List.of(badOfStarter, badOfModule)) {
                 softly.assertThat(bad)
                         .filteredOn(it -> !it.startsWith(Kind.DEADLOCK_WITH_OVERLOAD.name()))
-                        .hasSizeLessThanOrEqualTo((int) (rows.size() * COUNT * TOLERATED_BAD_PERCENT_OF_OTHER_KINDS / 100));
+                        .hasSizeLessThanOrEqualTo(
+                                (int) (rows.size() * COUNT * TOLERATED_BAD_PERCENT_OF_OTHER_KINDS / 100));
             }
             softly.assertThat(badOfModule.size()).as("bad cases of the module").isLessThanOrEqualTo(tolerated);
         });

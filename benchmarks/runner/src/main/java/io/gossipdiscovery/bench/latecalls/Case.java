@@ -82,10 +82,13 @@ enum Case {
     List<Request> plan(SplittableRandom random) {
         Stream<Request> requests = switch (this) {
             case LEAK -> steady(random, 80, 51, 20, 0.3);
-            case SLOW -> steady(random, 80, 20, 20, 0.3).map(it -> random.nextDouble() < 0.05 ? it.as(Kind.MISSING) : it);
+            case SLOW ->
+                steady(random, 80, 20, 20, 0.3).map(it -> random.nextDouble() < 0.05 ? it.as(Kind.MISSING) : it);
             case BURSTS -> bursts(random);
-case RELEASE -> Stream.concat(steady(random, 20, 5, 20, 0.3),
-                    at(IntStream.of(25, 40, 55, 70, 85), second -> burst(random, second, 33, 0.1, 4_000)));
+            case RELEASE ->
+                Stream.concat(
+                        steady(random, 20, 5, 20, 0.3),
+                        at(IntStream.of(25, 40, 55, 70, 85), second -> burst(random, second, 33, 0.1, 4_000)));
             case CANCELLED -> steady(random, 70, 13, 300, 0.1);
             case CACHED -> steady(random, 80, 32, 254, 0.3).map(it -> random.nextDouble() < 0.2 ? it.times(0.01) : it);
             case OWN_POOL -> steady(random, 80, 11.5, 558, 0.1);

@@ -35,8 +35,8 @@ public final class LateCalls implements Benchmark {
         List<Case> cases = Benchmark.faults(List.of(Case.values()), Case::id);
         int repeats = Benchmark.repeats(3);
         long seed = Long.getLong("bench.seed", 1);
-        Path directory = Files.createDirectories(
-                Path.of(System.getProperty("bench.directory"), "runner/target/late-calls"));
+        Path directory =
+                Files.createDirectories(Path.of(System.getProperty("bench.directory"), "runner/target/late-calls"));
         Map<Case, List<Result>> results = new EnumMap<>(Case.class);
         ExecutorService threads = Executors.newCachedThreadPool();
         try (Applications applications = new Applications("webclient", CALLERS)) {
@@ -51,7 +51,8 @@ public final class LateCalls implements Benchmark {
                 }
                 for (Map.Entry<Case, Future<Result>> it : running.entrySet()) {
                     Result result = it.getValue().get();
-                    results.computeIfAbsent(it.getKey(), any -> new ArrayList<>()).add(result);
+                    results.computeIfAbsent(it.getKey(), any -> new ArrayList<>())
+                            .add(result);
                     System.out.println(row(it.getKey(), List.of(result)));
                 }
                 System.out.printf(Locale.ROOT, "load average %.1f%n%n", Machine.loadAverage());
@@ -59,7 +60,9 @@ public final class LateCalls implements Benchmark {
         } finally {
             threads.shutdownNow();
         }
-        return results.entrySet().stream().map(it -> row(it.getKey(), it.getValue())).toList();
+        return results.entrySet().stream()
+                .map(it -> row(it.getKey(), it.getValue()))
+                .toList();
     }
 
     /** Offers all services and starts all callers, so that this takes no CPU from a trial. */
@@ -71,7 +74,8 @@ public final class LateCalls implements Benchmark {
                     .toList();
             its.forEach(Trial::offer);
             trials.put(what, its);
-            List<String> services = its.stream().flatMap(it -> it.services().stream()).toList();
+            List<String> services =
+                    its.stream().flatMap(it -> it.services().stream()).toList();
             for (Contestant contestant : Contestant.values()) {
                 List<String> properties = new ArrayList<>(what.callers.properties());
                 properties.add(contestant.property());
@@ -84,7 +88,9 @@ public final class LateCalls implements Benchmark {
     private static void rehearse(ExecutorService threads, Map<Case, List<Trial>> trials)
             throws InterruptedException, ExecutionException {
         List<Future<?>> running = new ArrayList<>();
-        trials.values().forEach(it -> running.add(threads.submit(() -> it.get(REHEARSAL).rehearse(REHEARSAL_TIME))));
+        trials.values()
+                .forEach(
+                        it -> running.add(threads.submit(() -> it.get(REHEARSAL).rehearse(REHEARSAL_TIME))));
         for (Future<?> it : running) {
             it.get();
         }
@@ -105,7 +111,10 @@ public final class LateCalls implements Benchmark {
 
     private static String figures(List<Result> results, ToLongFunction<Result> figure) {
         return String.format(
-                Locale.ROOT, "%.1f %s", mean(results, figure), results.stream().map(figure::applyAsLong).toList());
+                Locale.ROOT,
+                "%.1f %s",
+                mean(results, figure),
+                results.stream().map(figure::applyAsLong).toList());
     }
 
     private static double mean(List<Result> results, ToLongFunction<Result> figure) {

@@ -72,7 +72,9 @@ final class Trial {
                 .filter(it -> it.request().dueNanos() < length.toNanos())
                 .toList();
         createPools();
-        applications.play(System.nanoTime() + PREPARATION.toNanos(), lines(plan)).join();
+        applications
+                .play(System.nanoTime() + PREPARATION.toNanos(), lines(plan))
+                .join();
         toPools("DELETE", ports, "");
     }
 
@@ -90,7 +92,8 @@ final class Trial {
         List<String> answers = played.join().lines().toList();
         toPools("DELETE", ports, "");
         List<Ended> ended = IntStream.range(0, plan.size())
-                .mapToObj(i -> new Ended(plan.get(i), Call.parse(plan.get(i).request().dueNanos(), answers.get(i), ports)))
+                .mapToObj(i ->
+                        new Ended(plan.get(i), Call.parse(plan.get(i).request().dueNanos(), answers.get(i), ports)))
                 .toList();
         write(ended, directory.resolve(name + ".csv"));
         Result result = count(ended, named);
@@ -139,7 +142,8 @@ final class Trial {
     private void requireAllInstances(List<Ended> ended) {
         for (Contestant contestant : Contestant.values()) {
             long instances = ended.stream()
-                    .filter(it -> it.planned().contestant() == contestant && it.call().isOk())
+                    .filter(it ->
+                            it.planned().contestant() == contestant && it.call().isOk())
                     .filter(it -> it.planned().request().second() < what.service.faultSecond())
                     .map(it -> it.call().provider())
                     .distinct()
@@ -176,7 +180,8 @@ final class Trial {
         for (Ended it : ended) {
             Planned planned = it.planned();
             Call call = it.call();
-            csv.add(planned.contestant().id() + "," + planned.caller() + "," + planned.request().kind() + ","
+            csv.add(planned.contestant().id() + "," + planned.caller() + ","
+                    + planned.request().kind() + ","
                     + call.dueNanos() + "," + call.lateNanos() + "," + call.nanos() + "," + call.status() + ","
                     + call.provider());
         }

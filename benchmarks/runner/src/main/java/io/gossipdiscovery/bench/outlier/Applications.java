@@ -47,7 +47,11 @@ public final class Applications implements AutoCloseable {
         for (int i = 0; i < PROVIDERS; i++) {
             providers.add(start("provider", "gossip", i == 0 ? seedPort : "0", PROVIDER));
         }
-        callers = start("callers", jar, "0", Stream.concat(CALLERS.stream(), properties.stream()).toList());
+        callers = start(
+                "callers",
+                jar,
+                "0",
+                Stream.concat(CALLERS.stream(), properties.stream()).toList());
     }
 
     private AppProcess start(String name, String jar, String gossipPort, List<String> more) {
@@ -81,7 +85,8 @@ public final class Applications implements AutoCloseable {
     /** Starts a caller. A reactive one uses {@code WebClient}, and any other {@code RestClient}. */
     public void startCaller(String name, boolean isReactive, List<String> services, List<String> properties) {
         String query = "?reactive=" + isReactive + "&services=" + String.join(",", services);
-        request("PUT", callers.port(), "/callers/" + name + query, String.join("\n", properties)).join();
+        request("PUT", callers.port(), "/callers/" + name + query, String.join("\n", properties))
+                .join();
     }
 
     /** Returns the instances of these services that a caller names. See {@code Callers.named} of the application. */

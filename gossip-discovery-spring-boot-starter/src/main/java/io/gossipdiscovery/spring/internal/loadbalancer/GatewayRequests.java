@@ -1,10 +1,10 @@
 package io.gossipdiscovery.spring.internal.loadbalancer;
 
-import org.springframework.cloud.client.loadbalancer.LoadBalancerRequestAdapter;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerRequestAdapter;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.RequestDataContext;

@@ -27,7 +27,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
-import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -110,10 +109,10 @@ class CallReporterTest {
         @Bean
         CallReporter observer(CallingNode node) {
             var calls = new ServiceCalls<>("stock", CalledService::targetOf, any -> "", Rules.DEFAULT, () -> 0);
-            return new CallReporter(new CalledService(
-                    node, calls, (chain, request) -> Mono.empty(), new CalledService.Listener() {
+            return new CallReporter(
+                    new CalledService(node, calls, (chain, request) -> Mono.empty(), new CalledService.Listener() {
                         @Override
-                        public Call.Listener started(Request<?> request, ServiceInstance instance, long nowNanos) {
+                        public Call.Listener started(ServiceInstance instance, long nowNanos) {
                             return (end, any) -> ends.add(end);
                         }
                     }));

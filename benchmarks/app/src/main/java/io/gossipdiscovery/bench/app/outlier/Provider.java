@@ -42,7 +42,10 @@ class Provider {
     }
 
     @PutMapping("/pools/{pool}")
-    void create(@PathVariable String pool, @RequestParam int workers, @RequestParam(defaultValue = "6") long maxWaitSeconds) {
+    void create(
+            @PathVariable String pool,
+            @RequestParam int workers,
+            @RequestParam(defaultValue = "6") long maxWaitSeconds) {
         pools.put(pool, new Workers(workers, maxWaitSeconds));
     }
 
@@ -64,11 +67,12 @@ class Provider {
             @Override
             protected void doGet(HttpServletRequest request, HttpServletResponse response)
                     throws IOException, ServletException {
-                response.setStatus(switch (request.getServletPath()) {
-                    case "/work" -> work(request);
-                    case "/missing" -> 404;
-                    default -> 500;
-                });
+                response.setStatus(
+                        switch (request.getServletPath()) {
+                            case "/work" -> work(request);
+                            case "/missing" -> 404;
+                            default -> 500;
+                        });
                 response.getOutputStream().print(request.getLocalPort());
             }
         };

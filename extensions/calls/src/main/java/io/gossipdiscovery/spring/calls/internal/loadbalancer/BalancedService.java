@@ -103,11 +103,15 @@ public final class BalancedService implements CalledService.Choices, CalledServi
     }
 
     @Override
-    public Call.Listener started(Request<?> request, ServiceInstance instance, long nowNanos) {
+    public void chosen(Request<?> request, ServiceInstance instance) {
         if (instances.isFallback(instance)) {
             instances.fallbackCalls.increment();
         }
         GatewayAttempts.add(new GatewayAttempts.Attempt(called, request, instance));
+    }
+
+    @Override
+    public Call.Listener started(ServiceInstance instance, long nowNanos) {
         return instances.balancer().count(instance, nowNanos).andThen((end, endNanos) -> ended(instance, end));
     }
 
