@@ -36,7 +36,7 @@ final class ConcurrencyLimit {
     /** The average duration of a success without extra calls, or 0 if there was none. */
     private double baselineNanos;
 
-    /** The lowest baseline that has covered a whole window, or 0 if none has. */
+    /** The lowest baseline that has covered enough successes, or 0 if none has. */
     private double bestNanos;
 
     boolean hasRoom() {
@@ -67,7 +67,7 @@ final class ConcurrencyLimit {
         if (isCalm()) {
             baselineNanos = calmNanos;
         }
-        if (samples >= TrackedInstance.WINDOW) {
+        if (samples >= DRAIN_SUCCESSES) {
             bestNanos = bestNanos == 0 ? calmNanos : Math.min(bestNanos, calmNanos);
         }
     }

@@ -7,11 +7,13 @@ public enum Outcome {
     /** The instance has answered with a status such as 302. Load balancing treats this like {@link #CLIENT_ERROR}. */
     REDIRECT,
     /**
-     * The instance has answered with a status such as 404 or 429. An instance is penalized only if
+     * The instance has answered with a status such as 404. An instance is penalized only if
      * it does so more often than the service's other instances. This outcome never causes a
      * failover.
      */
     CLIENT_ERROR,
+    /** A {@link #CLIENT_ERROR} with the status 429, which shows that the instance can take no more calls. */
+    THROTTLED,
     /** The instance has answered with an error such as HTTP status 500, or the call broke off. */
     ERROR,
     /** An {@link #ERROR} with the status 503, which may come from a proxy in the instance's place. */
@@ -40,7 +42,7 @@ public enum Outcome {
             return status == 503 ? UNAVAILABLE : status == 502 || status == 504 ? BAD_GATEWAY : ERROR;
         }
         if (status >= 400) {
-            return CLIENT_ERROR;
+            return status == 429 ? THROTTLED : CLIENT_ERROR;
         }
         return status < 300 || status == 304 ? SUCCESS : REDIRECT;
     }
@@ -67,6 +69,6 @@ public enum Outcome {
      * failure of the instance.
      */
     public boolean isDeclined() {
-        return this == REDIRECT || this == CLIENT_ERROR;
+        return this == REDIRECT || this == CLIENT_ERROR || this == THROTTLED;
     }
 }

@@ -7,7 +7,7 @@ import java.util.function.DoubleSupplier;
  * The order of the turns in a list of instances. Each round gives every entry one turn. Thread-safe.
  *
  * <p>If requests come in a fixed order, such as a quick one and then a long poll, one instance may get all the slow ones,
- * and look faulty. So if an instance is still busy or in doubt at its turn, the next round begins at a random entry. That
+ * and look faulty. So while calls are late or nearly so, the next round begins at a random entry. That
  * changes no share.
  */
 public final class RoundRobin {

@@ -55,6 +55,11 @@ final class Siblings {
         return usualNanos == 0 ? FIRST_LATE_NANOS : LATE_FACTOR * usualNanos + GRACE_NANOS;
     }
 
+    /** Returns whether a call has waited half the time until it is late. */
+    boolean hasLongCall(long nowNanos) {
+        return !waiting.isEmpty() && nowNanos - waiting.element().startNanos > lateNanos() / 2;
+    }
+
     /** Adds the recent calls of an instance to the sums, or subtracts them if the sign is -1. */
     void count(TrackedInstance it, int sign) {
         add(ofAll, it, sign);

@@ -7,8 +7,8 @@
  * a sibling that has room.</b>
  *
  * <ol>
- *   <li><b>Turns</b> ({@code RoundRobin}). Calls go round robin. If an instance is still busy or has any suspicion at
- *       its turn, the next round begins at a random instance, so that no instance gets all slow requests of a fixed
+ *   <li><b>Turns</b> ({@code RoundRobin}). Calls go round robin. While an instance has any suspicion, or a call is half way to
+ *       being late, the next round begins at a random instance, so that no instance gets all slow requests of a fixed
  *       sequence.
  *   <li><b>Late</b> ({@code Siblings}). A call is late once it has waited {@code LATE_FACTOR} = 5 times the usual duration
  *       plus {@code GRACE} = 100 ms, or {@code FIRST_LATE} = 30 s before the first success. The usual duration is the
@@ -30,8 +30,8 @@
  *       calls to the service have passed since its last call. At first, {@code FIRST_TRIAL_SHARE} = 10 % of both suffice,
  *       and that pause grows to {@code BACKOFF} = 3 times the length of the fault so far. {@code Rules.ejectionTime} limits this pause.
  *   <li><b>Handover.</b> Up to {@code MAX_ASKED} = 5 random siblings are asked to take any other turn. A sibling takes it
- *       if its suspicion is lower by {@code NOISE}, it has room, and its share of calls without success is at most {@code
- *       DEVIATIONS} = 2 standard deviations higher. That last condition does not apply to the turns of an unreachable
+ *       if its suspicion is lower by {@code NOISE}, it has room, and it rejects no more calls. Its share of calls without success, and that
+ *       share without the 3xx and 4xx other than 429, may each be {@code DEVIATIONS} = 2 standard deviations higher. That last condition does not apply to the turns of an unreachable
  *       instance. If no sibling takes the turn, the suspect keeps it.
  *   <li><b>Room</b> ({@code ConcurrencyLimit}). An instance has room while fewer <em>extra</em> calls run on it than its
  *       limit allows. Each answer changes that limit by up to one call. The limit grows if the answer comes within

@@ -132,7 +132,8 @@ final class CalledInstance {
         if (tracked.ejection() != null) {
             return;
         }
-        recent.add(isSuccess, outcome.isDeclined(), isLate || outcome.isUnanswered());
+        // A status that is not judged must not be given as the reason either.
+        recent.add(isSuccess || !isBad, outcome.isDeclined(), isLate || outcome.isUnanswered());
         boolean answers = silentNanos == null || silentNanos - unsuspectedNanos > 0;
         if (outlierNanos != null) {
             outlierNanos = outlierSince().orElse(null);

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -62,20 +63,62 @@ class ServiceCallsTest {
         assertThat(stock.callFor(30)).filteredOn(it -> it == 1).hasSizeBetween(99, 101);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {429, 503})
-    void aSlowInstanceHandsFewTurnsToASiblingThatRejectsThem(int status) {
+    @Test
+    void equalBurstsAreSharedEquallyByHealthyInstances() {
         stock = new CalledInstances(1, 2);
+        stock.start(stock.pick()).end(Outcome.SUCCESS, stock.now + QUICK.toNanos());
+
+        for (int burst = 0; burst < 50; burst++) {
+            stock.pass(ofSeconds(1));
+            List<Call<Integer>> calls =
+                    Stream.generate(() -> stock.start(stock.pick())).limit(4).toList();
+            calls.forEach(stock.ends(Outcome.SUCCESS, QUICK));
+
+            assertThat(calls).map(Call::instance).containsExactlyInAnyOrder(1, 1, 2, 2);
+        }
+    }
+
+    @Test
+    void aHangIsAvoidedAlthoughTheTimeoutIsCloseToTheUsualDuration() {
+        stock.offered.forEach(it -> stock.behaviors.put(it, stock.ends(Outcome.SUCCESS, ofMillis(1200))));
+        stock.callFor(7);
+        stock.behaviors.put(1, stock.ends(Outcome.TIMEOUT, ofSeconds(2)));
+
+        assertThat(share(stock.callFor(30), 1)).isLessThan(0.1);
+    }
+
+    @Test
+    void aSlowInstanceAmongMany404sIsNamedAsSlow() {
+        Random random = new Random(1);
+        stock.callFor(10);
+        stock.offered.forEach(it -> stock.behaviors.put(
+                it,
+                call -> (random.nextBoolean()
+                                ? stock.ends(Outcome.CLIENT_ERROR, QUICK)
+                                : stock.ends(Outcome.SUCCESS, it == 1 ? ofSeconds(1) : QUICK))
+                        .accept(call)));
+
+        stock.callFor(120);
+
+        assertThat(stock.events()).isNotEmpty().noneMatch(it -> it.text().contains("4xx"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"429, 0", "503, 0", "429, 0.3"})
+    void aSlowInstanceHandsFewTurnsToASiblingThatRejectsThem(int status, double notFound) {
+        stock = new CalledInstances(1, 2);
+        Random random = new Random(1);
+        Supplier<Outcome> served = () -> random.nextDouble() < notFound ? Outcome.CLIENT_ERROR : Outcome.SUCCESS;
         stock.callFor(10);
         Map<Long, Integer> callsBySecond = new HashMap<>();
         List<Call<Integer>> rejected = new ArrayList<>();
-        stock.behaviors.put(1, stock.ends(Outcome.SUCCESS, ofMillis(800)));
+        stock.behaviors.put(1, call -> stock.ends(served.get(), ofMillis(800)).accept(call));
         stock.behaviors.put(2, call -> {
             boolean isOverLimit = callsBySecond.merge(stock.now / 1_000_000_000, 1, Integer::sum) > 6;
             if (isOverLimit) {
                 rejected.add(call);
             }
-            stock.ends(isOverLimit ? Outcome.ofHttpStatus(status) : Outcome.SUCCESS, CalledInstances.QUICK)
+            stock.ends(isOverLimit ? Outcome.ofHttpStatus(status) : served.get(), CalledInstances.QUICK)
                     .accept(call);
         });
 

@@ -61,7 +61,14 @@ enum Trait {
         double from = this == YOUNG_CALLER ? 2 : 120;
         // Only a hanging call reaches the timeout.
         double timeout = fault instanceof Fault.Hang && this != LONG_POLLS ? 5 : 60;
-        Traffic traffic = new Traffic(1, rate, work(seconds), background(), timeout, this == CANCELLATIONS ? 0.05 : 0, this != RARELY_NOT_FOUND);
+        Traffic traffic = new Traffic(
+                1,
+                rate,
+                work(seconds),
+                background(),
+                timeout,
+                this == CANCELLATIONS ? 0.05 : 0,
+                this != RARELY_NOT_FOUND);
         return new Scenario(
                 seed, service, traffic, Incident.ofOne(fault, from), condition(traffic, dice), from + MEASURED_SECONDS);
     }
@@ -76,7 +83,8 @@ enum Trait {
     }
 
     private Background background() {
-        return new Background(this == ERRORS ? 0.02 : 0, this == NOT_FOUND ? 0.05 : this == RARELY_NOT_FOUND ? 0.004 : 0, true);
+        return new Background(
+                this == ERRORS ? 0.02 : 0, this == NOT_FOUND ? 0.05 : this == RARELY_NOT_FOUND ? 0.004 : 0, true);
     }
 
     private Condition condition(Traffic traffic, Dice dice) {

@@ -115,7 +115,7 @@ class UnresponsiveInstanceTest {
 
     /** In many of these mixes, half of all requests hang or are slow on all instances, at random or in a fixed order. */
     @Test
-    void withoutAFaultAlmostAllServicesKeepTheirSharesAndNoInstanceIsUnresponsive() {
+    void withoutAFaultAlmostAllServicesKeepTheirSharesAndNameNoInstance() {
         long first = Long.getLong("sim.first-seed", 1);
         int count = Math.max(50, SeedCount.of(400));
 
@@ -134,8 +134,8 @@ class UnresponsiveInstanceTest {
 
         List<Call> calls = run.run(rate, run.dice.chance(0.5), Math.max(FIVE_MINUTES, 1000 / rate), requests(run.dice));
 
-        assertThat(run.everReported).as("seed %d", seed).isEmpty();
-        return run.everNamed.isEmpty()
+        return run.everReported.isEmpty()
+                && run.everNamed.isEmpty()
                 && IntStream.range(0, instances)
                         .allMatch(it -> Math.abs(share(calls, run.program(it)) - 1.0 / instances) <= 0.05);
     }

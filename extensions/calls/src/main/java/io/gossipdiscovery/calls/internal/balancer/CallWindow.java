@@ -109,7 +109,8 @@ public final class CallWindow {
         add(Outcome.ERROR, nowNanos);
     }
 
-    synchronized void add(Outcome outcome, long nowNanos) {
+    synchronized void add(Outcome ofCall, long nowNanos) {
+        Outcome outcome = ofCall == Outcome.THROTTLED ? Outcome.CLIENT_ERROR : ofCall;
         Period end = current(nowNanos);
         end.add(Counter.CALLS, 1);
         switch (outcome) {

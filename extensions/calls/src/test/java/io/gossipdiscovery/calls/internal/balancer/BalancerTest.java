@@ -88,7 +88,7 @@ class BalancerTest {
         "304, SUCCESS",
         "302, REDIRECT",
         "404, CLIENT_ERROR",
-        "429, CLIENT_ERROR",
+        "429, THROTTLED",
         "500, ERROR",
         "502, BAD_GATEWAY",
         "503, UNAVAILABLE",
