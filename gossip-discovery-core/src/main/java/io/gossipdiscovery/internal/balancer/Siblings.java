@@ -15,7 +15,7 @@ final class Siblings {
     private static final double LATE_FACTOR = 5;
 
     /** This much of a wait is no evidence, so that the jitter of a quick service moves no calls. */
-    static final long GRACE_NANOS = MILLISECONDS.toNanos(100);
+    static final double GRACE_NANOS = (double) MILLISECONDS.toNanos(100);
 
     /** Until the first success, there is no usual duration, and a call is late after this time. */
     private static final long FIRST_LATE_NANOS = SECONDS.toNanos(30);
