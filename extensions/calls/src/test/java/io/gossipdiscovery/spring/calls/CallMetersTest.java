@@ -112,8 +112,8 @@ class CallMetersTest {
             shop.start();
 
             assertThat(calls(shop, "stock", "success")).isEqualTo(round);
-            assertThat(calls(shop, "stock", "client_error")).isEqualTo(round);
-            assertThat(calls(shop, "stock", "error")).isEqualTo(4 * round);
+            assertThat(calls(shop, "stock", "client_error")).isEqualTo(2 * round);
+            assertThat(calls(shop, "stock", "error")).isEqualTo(5 * round);
         }
     }
 
