@@ -15,6 +15,9 @@ final class ConcurrencyLimit {
      */
     private static final double TIMEOUT_SHARE = 1 / 3.0;
 
+    /** Such an answer takes less than this multiple of the lowest baseline, which leaves room with a short timeout too. */
+    private static final double BEST_FACTOR = 1.1;
+
     /** The limit grows to about this multiple of the extra calls, because nothing shows that more would fit. */
     private static final int MAX_GROWTH = 3;
 
@@ -79,7 +82,7 @@ final class ConcurrencyLimit {
     /** Changes the limit by up to one call, according to the duration of a success, which is infinite for a timeout. */
     void adapt(double durationNanos, Siblings siblings) {
         double baseline = baselineNanos > 0 ? baselineNanos : siblings.usualNanos;
-        double safe = Math.max(TIMEOUT_SHARE * siblings.timeoutNanos, ROOM_FACTOR * bestNanos);
+        double safe = Math.max(TIMEOUT_SHARE * siblings.timeoutNanos, BEST_FACTOR * bestNanos);
         double target = Math.max(Siblings.GRACE_NANOS, Math.min(ROOM_FACTOR * baseline, safe));
         // A quick instance shows an overload at once, so it may begin with several extra calls.
         int first = baseline < Siblings.GRACE_NANOS ? MAX_GROWTH : 1;

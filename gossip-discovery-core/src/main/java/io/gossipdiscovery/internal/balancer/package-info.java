@@ -35,9 +35,12 @@
  *       instance. If no sibling takes the turn, the suspect keeps it.
  *   <li><b>Room</b> ({@code ConcurrencyLimit}). An instance has room while fewer <em>extra</em> calls run on it than its
  *       limit allows. Each answer changes that limit by up to one call. The limit grows if the answer comes within
- *       {@code GRACE}, or within {@code ROOM_FACTOR} = 1.5 times the instance's duration without extra calls. Once that
- *       duration has risen, the answer must also come within {@code TIMEOUT_SHARE} = a third of the latest timeout. The
- *       limit grows to at most {@code MAX_GROWTH} = 3 times the extra calls, plus a first limit of 1, or of 3 if calls are quicker than {@code GRACE}. After twice {@code DRAIN_SUCCESSES} = 15
+ *       {@code GRACE}, or within {@code ROOM_FACTOR} = 1.5 times the instance's duration without extra calls. The answer
+ *       must also come within {@code TIMEOUT_SHARE} = a third of the latest timeout, or within {@code BEST_FACTOR} = 1.1
+ *       times the lowest that this duration has been. The
+ *       limit grows to at most {@code MAX_GROWTH} = 3 times the extra calls, plus a first limit of 1, or of 3
+ *       if calls are quicker than {@code GRACE}.
+ *       After twice {@code DRAIN_SUCCESSES} = 15
  *       successes without an extra call, the limit starts again from the first one, and the duration is measured again.
  * </ol>
  *

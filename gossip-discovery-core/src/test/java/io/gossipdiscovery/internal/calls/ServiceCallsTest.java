@@ -285,6 +285,19 @@ class ServiceCallsTest {
     }
 
     @Test
+    void theOnlyInstanceThatDoesTheWorkIsNoOutlier() {
+        stock = new CalledInstances(1, 2);
+        stock.callFor(60);
+        stock.behaviors.put(2, stock.ends(Outcome.CLIENT_ERROR, QUICK));
+        stock.callFor(1);
+        stock.behaviors.put(1, stock.ends(Outcome.SUCCESS, ofSeconds(3)));
+
+        stock.callFor(60);
+
+        assertThat(stock.events()).isEmpty();
+    }
+
+    @Test
     void theInstancesOfAnotherBalancerAreNotCompared() {
         for (int i = 0; i < 300; i++) {
             stock.ends(Outcome.SUCCESS, i > 100 && i % 3 == 0 ? ofSeconds(1) : QUICK)
