@@ -350,7 +350,12 @@ final class Pod {
                 call.end(outcome, process.nanoTime());
                 usesFallback = !isTimeout && target.equals(FALLBACK);
                 running.remove(start);
-                log.add(new Attempt(start, world.now(), failure, false, outcome == Outcome.CLIENT_ERROR || outcome == Outcome.THROTTLED));
+                log.add(new Attempt(
+                        start,
+                        world.now(),
+                        failure,
+                        false,
+                        outcome == Outcome.CLIENT_ERROR || outcome == Outcome.THROTTLED));
                 reply.accept(failure);
             });
             if (!dependency.timeout().isZero()) {
