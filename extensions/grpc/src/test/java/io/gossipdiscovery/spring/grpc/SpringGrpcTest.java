@@ -163,7 +163,7 @@ class SpringGrpcTest {
         awaitTurns(orders(server), "a");
 
         Node node = (Node) server.getBean(GossipNode.class).discovery();
-        assertThat(node.callers().list()).hasAtLeastOneElementOfType(NamedBalancer.class);
+        assertThat(NamedBalancer.among(node.callers().list())).isNotEmpty();
     }
 
     @Test
