@@ -139,7 +139,7 @@ groups:
                 unless on (job, instance)
               time() - push_time_seconds > 75
                 unless on (job, instance)
-              gossip_client_list_age_seconds
+              last_over_time(gossip_client_list_age_seconds[75s])
             )
           )
         for: 30s
