@@ -173,7 +173,7 @@ class OutOfServiceTest {
 
         Files.move(Files.createLink(folder.resolve("link"), pipe), file, StandardCopyOption.ATOMIC_MOVE);
         try {
-            // So many reads outlast the time after which a hanging health check takes an instance out.
+            // These reads together take longer than a hanging health check needs to take an instance out.
             await().atMost(LIMIT.multipliedBy(2))
                     .failFast(() -> assertThat(statuses(shop)).containsExactly(InstanceStatus.UP))
                     .until(() -> hangingReads() >= 8);

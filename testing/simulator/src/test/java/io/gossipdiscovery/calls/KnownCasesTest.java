@@ -149,10 +149,6 @@ class KnownCasesTest {
         assertThat(100.0 * ours.callsToFirst / ours.calls).isBetween(4.5, 5.5);
     }
 
-    /**
-     * No sibling takes over the backlog of the heaviest instance, so it is avoided only after its
-     * first timeouts.
-     */
     @ParameterizedTest
     @CsvSource({"1, 0.05", "3, 0.15"})
     void aHangingInstanceWithAUniqueWeightIsAvoided(int weight, double limit) {
