@@ -89,7 +89,7 @@
         <profile>
             <id>netty-4.2</id>
             <properties>
-                <core.netty.version>4.2.20.Final</core.netty.version>
+                <core.netty.version>4.2.22.Final</core.netty.version>
             </properties>
         </profile>
         <profile>
