@@ -86,9 +86,9 @@ record Page(Path repository) {
                 StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Keeps the first four columns, which have the measurements. The others compare them with the benchmark's limits. */
+    /** Keeps the first five columns, which have the measurements. The others compare them with the benchmark's limits. */
     private static String withoutLimits(String tables) {
-        return tables.replaceAll("(?m)^((?:\\|[^|\\n]*){4}\\|).*$", "$1");
+        return tables.replaceAll("(?m)^((?:\\|[^|\\n]*){5}\\|).*$", "$1");
     }
 
     private String commit() throws IOException {

@@ -67,6 +67,13 @@ class Application {
         });
     }
 
+    /** Sends its requests over loopback, whereas those of {@link #balanced} never leave the process. */
+    @Bean(defaultCandidate = false)
+    @LoadBalanced
+    RestClient.Builder real(RestClientBuilderConfigurer configurer) {
+        return configurer.configure(RestClient.builder());
+    }
+
     public static void main(String[] arguments) throws IOException {
         ConfigurableApplicationContext context = SpringApplication.run(Application.class, arguments);
         Map<String, Supplier<?>> operations = new HashMap<>();
@@ -92,7 +99,6 @@ class Application {
     private static Supplier<?> operation(ConfigurableApplicationContext context, String name) {
         DiscoveryClient client = context.getBean(DiscoveryClient.class);
         ReactiveDiscoveryClient reactive = context.getBean(ReactiveDiscoveryClient.class);
-        RestClient rest = context.getBean("balanced", RestClient.Builder.class).build();
         return switch (name) {
             case "getInstances" -> () -> List.copyOf(client.getInstances(Shape.CALLED));
             case "getServices" -> client::getServices;
@@ -100,8 +106,8 @@ class Application {
                 () -> reactive.getInstances(Shape.CALLED).collectList().block();
             case "reactive-getServices" ->
                 () -> reactive.getServices().collectList().block();
-            case "call" ->
-                () -> rest.get().uri("http://" + Shape.CALLED + "/").retrieve().toBodilessEntity();
+            case "call" -> call(context.getBean("balanced", RestClient.Builder.class).build());
+            case "real-call" -> call(context.getBean("real", RestClient.Builder.class).build());
             case "grpc" -> Echo.client(context.getBean(GossipNode.class).discovery());
             case "event" ->
                 () -> {
@@ -111,6 +117,10 @@ class Application {
             case "query" -> () -> query(context);
             default -> throw new IllegalArgumentException(name);
         };
+    }
+
+    private static Supplier<?> call(RestClient rest) {
+        return () -> rest.get().uri("http://" + Shape.CALLED + "/").retrieve().toBodilessEntity();
     }
 
     /** The event and the query that the application sends. */

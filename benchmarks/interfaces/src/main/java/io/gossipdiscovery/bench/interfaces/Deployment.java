@@ -1,5 +1,6 @@
 package io.gossipdiscovery.bench.interfaces;
 
+import java.net.InetSocketAddress;
 import com.sun.net.httpserver.HttpServer;
 import io.gossipdiscovery.processes.ChildProcess;
 import io.grpc.Server;
@@ -29,6 +30,7 @@ final class Deployment implements AutoCloseable {
     final long startBytes = CommandLines.loopbackBytes();
 
     private final HttpServer eureka;
+    private final HttpServer instances = HttpServer.create(new InetSocketAddress(Shape.HTTP_PORT), 0);
     private final Server grpc = Echo.server();
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -40,6 +42,11 @@ final class Deployment implements AutoCloseable {
         this.setup = setup;
         standIns = new StandIns(shape, setup);
         eureka = EurekaRegistry.start(shape);
+        instances.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
+        instances.start();
         startNanos = System.nanoTime();
         application = ChildProcess.start(command(), line -> {
             if (line.startsWith(Application.ANSWER)) {
@@ -64,6 +71,8 @@ final class Deployment implements AutoCloseable {
                         "logging.level.root=error",
                         "logging.level.io.gossipdiscovery=warn",
                         "server.port=" + Application.PORT,
+                        // Eureka's client brings Apache's, and all setups must use the same one.
+                        "spring.http.clients.imperative.factory=jdk",
                         "management.endpoints.web.exposure.include=health,prometheus,gossip",
                         "management.endpoint.health.show-details=always",
                         "gossip.discovery.preset=lan",
@@ -139,6 +148,7 @@ final class Deployment implements AutoCloseable {
         application.close();
         standIns.close();
         eureka.stop(0);
+        instances.stop(0);
         // The next deployment needs the port.
         while (!grpc.shutdownNow().isTerminated()) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));

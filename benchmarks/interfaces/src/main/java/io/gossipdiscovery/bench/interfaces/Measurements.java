@@ -42,6 +42,10 @@ final class Measurements {
             case CHANGE -> change();
             case LOOKUP -> lookup();
             case CALL -> call();
+            case REAL_CALL -> {
+                deployment.ask("fastest real-call"); // warms up the code
+                add("a real call, 50 a second, all threads", ofAllThreads("real-call", 1_000, " PT0.02S"));
+            }
             case GRPC -> grpc();
             case SCRAPE -> {
                 get("a scrape", "prometheus");

@@ -25,7 +25,7 @@ record Arrival(long dueNanos, int caller, long millis, double luck, boolean isBr
     /** Returns calls at random, independent times. The same arguments give the same calls. */
     static List<Arrival> plan(Traffic traffic, Fault fault, Duration length, long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        double slowShare = fault == Fault.SLOW_ENDPOINT ? SLOW_ENDPOINT_SHARE : 0;
+        double slowShare = fault.hasSlowEndpoint() ? SLOW_ENDPOINT_SHARE : 0;
         double brokenShare = fault == Fault.BROKEN_ENDPOINT ? BROKEN_ENDPOINT_SHARE : 0;
         // The slow endpoint is part of the load.
         double usualMillis = traffic.workMillis(fault.load()) / (1 + slowShare * (SLOW_ENDPOINT_FACTOR - 1));

@@ -2,10 +2,11 @@ package io.gossipdiscovery.bench.outlier;
 
 import java.util.Locale;
 
-/** What goes wrong, and what the adaptive choice must reach then. */
+/** What goes wrong, and what the calls module must reach then. */
 enum Fault {
     NONE("all are healthy", "HEALTHY", Goal.NO_HARM),
     ERRORS("one answers 500 at once", "BROKEN", Goal.failed(0.02, 0.1)),
+    SLOW_ERRORS("one answers 500 after 2 s", "LEAKED", Goal.failed(0.1, 0.2)),
     FLAKY("one fails a fifth of its calls", "FAILS_A_FIFTH", Goal.failed(0.15, 0.4)),
     HANG("one hangs", "STOPPED", Goal.failed(0.02, 0.1)),
     SLOW("one is 10 times slower", "SLOW", Goal.failed(0.01, 0.02)),
@@ -14,6 +15,8 @@ enum Fault {
     PAUSES("one stops for 2 s in every 15 s", "STOPPED", Goal.p99()),
     ALL_FAIL("all fail half of their calls", "FAILS_HALF", Goal.NO_HARM),
     SLOW_ENDPOINT("one endpoint is 50 times slower on all", "HEALTHY", Goal.NO_HARM),
+    MIXED_HANG("mixed endpoints, one hangs", "STOPPED", Goal.failed()),
+    MIXED_SLOW("mixed endpoints, one is 10 times slower", "SLOW", Goal.failed()),
     BROKEN_ENDPOINT("one endpoint answers 500 on all", "HEALTHY", Goal.NO_HARM),
     LOADED("85 % load, all are healthy", "HEALTHY", Goal.NO_HARM),
     LOADED_ERRORS("85 % load, one answers 500", "BROKEN", Goal.failed(0.8, 0.9)),
@@ -61,6 +64,11 @@ enum Fault {
 
     String id() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns whether a few calls go to an endpoint that takes much longer than the others. */
+    boolean hasSlowEndpoint() {
+        return this == SLOW_ENDPOINT || this == MIXED_HANG || this == MIXED_SLOW;
     }
 
     /** Returns the part of the time in which healthy workers are busy. */

@@ -1,5 +1,6 @@
 package io.gossipdiscovery.bench.outlier;
 
+import java.util.EnumSet;
 import io.gossipdiscovery.bench.calls.Machine;
 import io.gossipdiscovery.bench.outlier.Trial.Result;
 import io.gossipdiscovery.bench.report.Benchmark;
@@ -77,11 +78,8 @@ public final class FaultyInstance implements Benchmark {
                     .map(Trial::service)
                     .toList();
             for (int i = 0; i < traffic.callers; i++) {
-                for (Contestant choice : List.of(Contestant.ROUND_ROBIN, Contestant.ADAPTIVE)) {
-                    List<String> properties = List.of(
-                            "gossip.discovery.load-balancer.enabled=true",
-                            "gossip.discovery.load-balancer.choice=" + choice.id());
-                    applications.startCaller(traffic.caller(choice, i), false, services, properties);
+                for (Contestant choice : EnumSet.complementOf(EnumSet.of(Contestant.HAPROXY))) {
+                    applications.startCaller(traffic.caller(choice, i), false, services, choice.properties());
                 }
             }
         }

@@ -25,13 +25,13 @@ final class Tables {
     static String of(List<Result> results) {
         List<String> lines = new ArrayList<>();
         for (Traffic traffic : Traffic.values()) {
-            lines.add(row(traffic.title(), it -> it.title, "ours / round robin | must be at most"));
-            lines.add("|---|---|---|---|---|---|");
+            lines.add(row(traffic.title(), it -> it.title, "the module / round robin | must be at most"));
+            lines.add("|---|---|---|---|---|---|---|");
             results.stream().filter(it -> it.traffic() == traffic).forEach(it -> lines.add(row(it)));
             lines.add("");
         }
         lines.add(row("shares", it -> it.title, "must be"));
-        lines.add("|---|---|---|---|---|");
+        lines.add("|---|---|---|---|---|---|");
         results.stream().filter(it -> it.fault() == Fault.NONE).forEach(it -> lines.add(shares(it)));
         results.stream().filter(it -> it.fault().heals()).forEach(it -> lines.add(healing(it)));
         return String.join("\n", lines);
@@ -47,7 +47,7 @@ final class Tables {
 
     static String row(Result result) {
         Fault.Goal goal = result.fault().goal;
-        Calls ours = result.duringFault(Contestant.ADAPTIVE);
+        Calls ours = result.duringFault(Contestant.CALLS_MODULE);
         Calls turns = result.duringFault(Contestant.ROUND_ROBIN);
         double ratio =
                 goal.isP99() ? ours.p99Millis() / turns.p99Millis() : ours.failedPercent() / turns.failedPercent();
@@ -66,7 +66,7 @@ final class Tables {
     }
 
     private static String shares(Result result) {
-        boolean isMet = percents(result, Contestant.ADAPTIVE).stream()
+        boolean isMet = percents(result, Contestant.CALLS_MODULE).stream()
                 .allMatch(it -> it >= Calls.MIN_PERCENT && it <= Calls.MAX_PERCENT);
         return row(
                 result.traffic().id() + ", all are healthy: % of the calls for each",
@@ -92,7 +92,7 @@ final class Tables {
                 seconds.andThen(it -> it.isPresent() ? it.getAsLong() + " s" : "not seen"),
                 must(
                         "at most " + MAX_HEALING_SECONDS + " s",
-                        seconds.apply(Contestant.ADAPTIVE).orElse(Long.MAX_VALUE) <= MAX_HEALING_SECONDS));
+                        seconds.apply(Contestant.CALLS_MODULE).orElse(Long.MAX_VALUE) <= MAX_HEALING_SECONDS));
     }
 
     private static String must(String goal, boolean isMet) {
