@@ -29,7 +29,7 @@ public interface GossipTestCluster extends AutoCloseable {
      * Starts a cluster on a new network in memory. Does not wait until the nodes know each other.
      */
     static GossipTestCluster start(int nodes) {
-        return MemoryCluster.start(
+        return new MemoryCluster(
                 new MemoryNetwork(),
                 NodeConfig.local().security(it -> it.withMode(SecurityMode.NONE)),
                 Collections.nCopies(nodes, List.of()),

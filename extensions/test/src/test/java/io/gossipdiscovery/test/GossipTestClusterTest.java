@@ -30,7 +30,7 @@ class GossipTestClusterTest {
             List.of(List.of(stock(0)), List.of(stock(1)), List.of(stock(2)), List.of(stock(3)));
 
     private final GossipTestCluster cluster =
-            MemoryCluster.start(new MemoryNetwork(), NodeConfig.local(), OFFERED, Stream::empty);
+            new MemoryCluster(new MemoryNetwork(), NodeConfig.local(), OFFERED, Stream::empty);
 
     @BeforeAll
     void awaitCluster() {
@@ -136,7 +136,7 @@ class GossipTestClusterTest {
         Duration patience = Duration.ofMinutes(5);
         NodeConfig config =
                 NodeConfig.local().with(Setting.SUSPICION_MINIMUM, patience).with(Setting.FROZEN_TIMEOUT, patience);
-        try (GossipTestCluster cut = MemoryCluster.start(new MemoryNetwork(), config, OFFERED, Stream::empty)) {
+        try (GossipTestCluster cut = new MemoryCluster(new MemoryNetwork(), config, OFFERED, Stream::empty)) {
             cut.awaitConverged();
             cut.partition(0, 1);
 
@@ -164,7 +164,7 @@ class GossipTestClusterTest {
     void packetsCanBeEncrypted() {
         NodeConfig config = NodeConfig.local().key(EncryptionKey.generate());
         try (GossipTestCluster encrypted =
-                MemoryCluster.start(new MemoryNetwork(), config, Collections.nCopies(3, List.of()), Stream::empty)) {
+                new MemoryCluster(new MemoryNetwork(), config, Collections.nCopies(3, List.of()), Stream::empty)) {
             encrypted.register(0, stock(0));
             encrypted.awaitConverged();
 

@@ -8,6 +8,7 @@ public enum InstanceFault {
     TIMED_OUT("it is ejected, because connections to it time out"),
     UNKNOWN_HOST("it is ejected, because its host name is unknown"),
     TLS("it is ejected, because the TLS handshake fails"),
+    /** No node reports this any more. It keeps its place, because the constants are sent by their position. */
     BROKEN("it is ejected, because connections to it break"),
     TIMEOUT_OUTLIER("it gets fewer calls, because they fail slowly or time out more often than on the others");
 

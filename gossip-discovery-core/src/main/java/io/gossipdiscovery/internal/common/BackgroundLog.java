@@ -1,6 +1,6 @@
 package io.gossipdiscovery.internal.common;
 
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -58,13 +58,9 @@ public final class BackgroundLog {
      * Call it when something stops, because the process may end right afterwards.
      */
     public static void flush() {
-        CountDownLatch written = new CountDownLatch(1);
-        try {
-            if (offer(written::countDown)) {
-                written.await(FLUSH_MILLIS, TimeUnit.MILLISECONDS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        CompletableFuture<Void> written = new CompletableFuture<>();
+        if (offer(() -> written.complete(null))) {
+            DaemonThreads.await(written, TimeUnit.MILLISECONDS.toNanos(FLUSH_MILLIS));
         }
     }
 

@@ -2,11 +2,14 @@ package io.gossipdiscovery.internal.common;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Creates executors with daemon threads, which end after 10 s without tasks. After shutdown, the
@@ -92,6 +95,20 @@ public final class DaemonThreads {
             }
             WAITING.add(later);
             return false;
+        }
+    }
+
+    /**
+     * Waits until a future has completed in any way, the time has passed, or the thread is interrupted. The thread then
+     * stays interrupted.
+     */
+    public static void await(Future<?> event, long nanos) {
+        try {
+            event.get(nanos, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            // The caller continues with what has happened so far.
         }
     }
 }

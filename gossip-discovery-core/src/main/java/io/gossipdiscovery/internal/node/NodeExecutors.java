@@ -4,12 +4,10 @@ import io.gossipdiscovery.internal.catalog.PortCheckScheduler;
 import io.gossipdiscovery.internal.common.DaemonThreads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * The executors of a node, apart from its event loop. Their threads are daemons and terminate when idle. Tasks
@@ -124,13 +122,8 @@ final class NodeExecutors {
         long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
         boolean isInterrupted = false;
         while (!event.isDone() && endNanos - System.nanoTime() > 0) {
-            try {
-                event.get(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-            } catch (InterruptedException e) {
-                isInterrupted = true;
-            } catch (ExecutionException | TimeoutException e) {
-                // the wait is best effort, so continue anyway
-            }
+            DaemonThreads.await(event, endNanos - System.nanoTime());
+            isInterrupted |= Thread.interrupted();
         }
         if (isInterrupted) {
             Thread.currentThread().interrupt();

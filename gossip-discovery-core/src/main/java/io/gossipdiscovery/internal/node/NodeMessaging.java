@@ -1,6 +1,7 @@
 package io.gossipdiscovery.internal.node;
 
 import io.gossipdiscovery.internal.callbacks.SubscriberQueue;
+import io.gossipdiscovery.internal.common.DaemonThreads;
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.node.supervisor.Supervisor;
 import io.gossipdiscovery.internal.swim.Swim;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -211,13 +211,9 @@ final class NodeMessaging implements Messaging {
      * queue still receives the events that this node has already published.
      */
     private void unregister(SubscriberQueue queue) {
-        CountDownLatch passed = new CountDownLatch(1);
-        try {
-            if (isActive.getAsBoolean() && supervisor.command((swim, now) -> passed.countDown())) {
-                passed.await(UNREGISTER_SECONDS, TimeUnit.SECONDS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        CompletableFuture<Void> passed = new CompletableFuture<>();
+        if (isActive.getAsBoolean() && supervisor.command((swim, now) -> passed.complete(null))) {
+            DaemonThreads.await(passed, TimeUnit.SECONDS.toNanos(UNREGISTER_SECONDS));
         }
         handlers.eventQueues().remove(queue);
     }

@@ -31,6 +31,7 @@ final class NodeView implements SwimListener {
     private volatile int peers;
     private volatile int localHealth;
     private volatile boolean isIsolated;
+    private volatile boolean isUnreached;
 
     private boolean isRejoining;
 
@@ -64,6 +65,16 @@ final class NodeView implements SwimListener {
 
     boolean isIsolated() {
         return isIsolated;
+    }
+
+    /** Returns whether the probes of other nodes do not arrive at the advertised address. */
+    boolean isUnreached() {
+        return isUnreached;
+    }
+
+    @Override
+    public void reachabilityChanged(boolean isReachable) {
+        isUnreached = !isReachable;
     }
 
     /** Returns a number that grows with each change of the members or the catalog. */

@@ -60,7 +60,9 @@ final class WarningLogger implements MemberListener {
      */
     private final Map<Instance.Key, Instant> reported = new ConcurrentHashMap<>();
 
-    private volatile boolean isUnreached;
+    /** Whether the log says that other nodes cannot reach this one, and has not reported a recovery yet. */
+    boolean hasWarnedAboutAddress;
+
     private boolean ignoresMetadata;
 
     private final Map<String, Boolean> logged = new LruMap<>(MAX_REMEMBERED);
@@ -71,11 +73,6 @@ final class WarningLogger implements MemberListener {
         this.config = config;
         this.hasSeeds = hasSeeds;
         this.view = view;
-    }
-
-    /** Returns whether other nodes seem unable to reach the advertised address. */
-    boolean isUnreached() {
-        return isUnreached;
     }
 
     /** Returns this node's service instances to which other nodes recently could not connect. */
@@ -103,15 +100,15 @@ final class WarningLogger implements MemberListener {
     /** Nothing is known yet about a new address. */
     @Override
     public void generationChanged(NodeId before, NodeId after) {
-        isUnreached = isUnreached && before.address().equals(after.address());
+        hasWarnedAboutAddress = hasWarnedAboutAddress && before.address().equals(after.address());
     }
 
     @Override
     public void reachabilityChanged(boolean isReachable) {
-        if (isUnreached != isReachable) {
+        if (hasWarnedAboutAddress != isReachable) {
             return;
         }
-        isUnreached = !isReachable;
+        hasWarnedAboutAddress = !isReachable;
         if (isReachable) {
             log.info("Other nodes can reach {} now", view.self().address());
         } else {

@@ -98,15 +98,6 @@ class ReadOnlyRequestTest {
                         List.of(CatalogUpdate.Bucket.of(5, List.of())),
                         List.of(NODE)),
                 more -> NODE_BYTES + "0100090105" + "00".repeat(9) + "01" + NODE_BYTES + more);
-        assertThat(request.decodeResponse(bytes(NODE_BYTES + "0100090105" + "00".repeat(9))))
-                .as("the answer of 0.1.0")
-                .contains(new CatalogUpdate(
-                        NODE,
-                        true,
-                        false,
-                        Duration.ofMillis(9),
-                        List.of(CatalogUpdate.Bucket.of(5, List.of())),
-                        List.of()));
     }
 
     @Test

@@ -22,10 +22,10 @@ class WarningLoggerTest {
         warnings.reachabilityChanged(false);
 
         warnings.generationChanged(old, new NodeId(old.address(), old.generation() + 1));
-        assertThat(warnings.isUnreached()).isTrue();
+        assertThat(warnings.hasWarnedAboutAddress).isTrue();
 
         warnings.generationChanged(old, new NodeId(Address.of("127.0.0.2", 1), old.generation() + 2));
-        assertThat(warnings.isUnreached()).isFalse();
+        assertThat(warnings.hasWarnedAboutAddress).isFalse();
     }
 
     @Test

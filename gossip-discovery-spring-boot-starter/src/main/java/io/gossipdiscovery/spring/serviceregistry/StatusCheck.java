@@ -3,23 +3,23 @@ package io.gossipdiscovery.spring.serviceregistry;
 import io.gossipdiscovery.internal.common.BackgroundLog;
 import io.gossipdiscovery.internal.common.DaemonThreads;
 import io.gossipdiscovery.model.InstanceStatus;
+import io.gossipdiscovery.model.Subscription;
+import io.gossipdiscovery.spring.internal.node.SubscribingLifecycle;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.springframework.aop.framework.AopInfrastructureBean;
-import org.springframework.context.SmartLifecycle;
 
 /**
  * Runs a check periodically, and changes this application's status so that callers avoid it while
  * the check fails. {@link HealthStatusTracker} defines the grace periods.
  */
-abstract class StatusCheck implements SmartLifecycle, AopInfrastructureBean {
+abstract class StatusCheck extends SubscribingLifecycle {
 
     private static final Logger log = BackgroundLog.getLogger(StatusCheck.class);
 
@@ -30,7 +30,6 @@ abstract class StatusCheck implements SmartLifecycle, AopInfrastructureBean {
     private final GossipAutoServiceRegistration registration;
     private final String subject;
     private final Duration interval;
-    private volatile @Nullable Run run;
 
     /**
      * Creates a check that has not started yet.
@@ -39,6 +38,7 @@ abstract class StatusCheck implements SmartLifecycle, AopInfrastructureBean {
      * @param interval the time between a check that passes and the next one, at least a second
      */
     StatusCheck(GossipAutoServiceRegistration registration, String subject, Duration interval) {
+        super(DEFAULT_PHASE);
         this.registration = registration;
         this.subject = subject;
         this.interval = interval;
@@ -71,26 +71,8 @@ abstract class StatusCheck implements SmartLifecycle, AopInfrastructureBean {
      * the application becomes ready.
      */
     @Override
-    public synchronized void start() {
-        if (run == null && prepare()) {
-            Run started = new Run();
-            run = started;
-            started.begin();
-        }
-    }
-
-    @Override
-    public synchronized void stop() {
-        Run last = run;
-        if (last != null) {
-            last.end();
-            run = null;
-        }
-    }
-
-    @Override
-    public boolean isRunning() {
-        return run != null;
+    protected List<Subscription> subscribe() {
+        return prepare() ? List.of(new Run().begin()) : List.of();
     }
 
     /**
@@ -101,18 +83,15 @@ abstract class StatusCheck implements SmartLifecycle, AopInfrastructureBean {
         private final ExecutorService checker =
                 DaemonThreads.withoutQueue(DaemonThreads.factory("gossip-status-check"), MAX_HANGING);
         private final ScheduledExecutorService timer = DaemonThreads.named("gossip-status-timer");
-        private final CountDownLatch firstResult = new CountDownLatch(1);
+        private final CompletableFuture<Void> firstResult = new CompletableFuture<>();
         private final HealthStatusTracker results = new HealthStatusTracker(interval.toSeconds());
         private InstanceStatus published = InstanceStatus.STARTING;
 
-        void begin() {
+        Subscription begin() {
             registration.setCheckResult(StatusCheck.this, published);
             timer.scheduleWithFixedDelay(() -> update(this::tick), 0, 1, TimeUnit.SECONDS);
-            try {
-                firstResult.await(HealthStatusTracker.TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            DaemonThreads.await(firstResult, TimeUnit.SECONDS.toNanos(HealthStatusTracker.TIMEOUT_SECONDS));
+            return this::end;
         }
 
         void end() {
@@ -132,7 +111,7 @@ abstract class StatusCheck implements SmartLifecycle, AopInfrastructureBean {
             Optional<InstanceStatus> result = checkSafely();
             // No check follows an empty result, so it counts even if it is late.
             update(() -> results.add(result.orElse(InstanceStatus.UP), result.isEmpty() ? results.now() : startedAt));
-            firstResult.countDown();
+            firstResult.complete(null);
             if (result.isEmpty()) {
                 end();
             }

@@ -106,8 +106,10 @@ class Application {
                 () -> reactive.getInstances(Shape.CALLED).collectList().block();
             case "reactive-getServices" ->
                 () -> reactive.getServices().collectList().block();
-            case "call" -> call(context.getBean("balanced", RestClient.Builder.class).build());
-            case "real-call" -> call(context.getBean("real", RestClient.Builder.class).build());
+            case "call" ->
+                call(context.getBean("balanced", RestClient.Builder.class).build());
+            case "real-call" ->
+                call(context.getBean("real", RestClient.Builder.class).build());
             case "grpc" -> Echo.client(context.getBean(GossipNode.class).discovery());
             case "event" ->
                 () -> {

@@ -1,10 +1,10 @@
 package io.gossipdiscovery.bench.interfaces;
 
-import java.net.InetSocketAddress;
 import com.sun.net.httpserver.HttpServer;
 import io.gossipdiscovery.processes.ChildProcess;
 import io.grpc.Server;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

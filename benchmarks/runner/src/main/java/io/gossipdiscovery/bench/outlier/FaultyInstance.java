@@ -1,6 +1,5 @@
 package io.gossipdiscovery.bench.outlier;
 
-import java.util.EnumSet;
 import io.gossipdiscovery.bench.calls.Machine;
 import io.gossipdiscovery.bench.outlier.Trial.Result;
 import io.gossipdiscovery.bench.report.Benchmark;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutorService;

@@ -1,26 +1,27 @@
 package io.gossipdiscovery.spring.test;
 
 import io.gossipdiscovery.GossipDiscovery;
+import io.gossipdiscovery.model.Subscription;
 import io.gossipdiscovery.spring.internal.node.NodeLifecycle;
+import io.gossipdiscovery.spring.internal.node.SubscribingLifecycle;
 import io.gossipdiscovery.spring.node.GossipNode;
 import io.gossipdiscovery.test.GossipTestCluster;
 import io.gossipdiscovery.test.internal.MemoryCluster;
 import io.gossipdiscovery.test.internal.MemoryNetwork;
+import java.util.List;
 import java.util.stream.Stream;
-import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.context.SmartLifecycle;
 
 /**
  * Runs the in-memory nodes that form a test cluster with the application under test, for as long as
  * the application context exists. Context startup blocks until all nodes list the same instances.
  */
-final class TestClusterLifecycle implements SmartLifecycle, AutoCloseable, AopInfrastructureBean {
+final class TestClusterLifecycle extends SubscribingLifecycle implements AutoCloseable {
     private final GossipTestCluster cluster;
-    private volatile boolean running;
 
     TestClusterLifecycle(ClusterSpec spec, MemoryNetwork network, BeanFactory beans) {
-        cluster = MemoryCluster.start(
+        super(AFTER_NODE);
+        cluster = new MemoryCluster(
                 network, beans.getBean(NodeLifecycle.class).config(), spec.instances(), () -> application(beans));
     }
 
@@ -29,30 +30,14 @@ final class TestClusterLifecycle implements SmartLifecycle, AutoCloseable, AopIn
     }
 
     @Override
-    public void start() {
+    protected List<Subscription> subscribe() {
         cluster.awaitConverged();
-        running = true;
-    }
-
-    @Override
-    public void stop() {
-        running = false;
-    }
-
-    @Override
-    public boolean isRunning() {
-        return running;
+        return List.of();
     }
 
     @Override
     public boolean isPauseable() {
         return false;
-    }
-
-    /** Starts right after the application's node. */
-    @Override
-    public int getPhase() {
-        return GossipNode.PHASE + 1;
     }
 
     @Override

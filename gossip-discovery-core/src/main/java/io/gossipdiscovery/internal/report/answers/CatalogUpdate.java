@@ -80,6 +80,6 @@ public record CatalogUpdate(
                 codec.flag(isNew),
                 Duration.ofMillis(codec.varint(pause.toMillis(), MAX_PAUSE.toMillis())),
                 codec.list(changed, Bucket.of(0, List.of()), it -> it.readOrWrite(codec)),
-                codec.isReading() && !codec.hasRemaining() ? List.of() : codec.list(lost, Codec.ANY_NODE, codec::node));
+                codec.list(lost, Codec.ANY_NODE, codec::node));
     }
 }

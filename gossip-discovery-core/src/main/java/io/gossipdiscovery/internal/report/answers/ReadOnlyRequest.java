@@ -37,8 +37,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Each request and each part of a response is a {@link Codec#group}, so a later release can add
  * fields at its end.
  *
- * <p>A node of 0.1.0 skips the fields that only shorten a response, and answers in full.
- *
  * @param <R> the type of the response
  */
 public sealed interface ReadOnlyRequest<R> {

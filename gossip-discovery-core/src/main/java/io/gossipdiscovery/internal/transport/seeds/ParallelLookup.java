@@ -4,11 +4,8 @@ import io.gossipdiscovery.config.SeedSource;
 import io.gossipdiscovery.internal.common.DaemonThreads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
 /** Looks up several seeds at the same time, so that the delays of slow names do not add up. */
@@ -55,14 +52,8 @@ final class ParallelLookup {
                 }
             });
         }
-        try {
-            CompletableFuture.anyOf(all, firstAddress).get();
-            all.get(graceNanos, TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException e) {
-            // the caller uses the answers that have arrived
-        }
+        DaemonThreads.await(CompletableFuture.anyOf(all, firstAddress), Long.MAX_VALUE);
+        DaemonThreads.await(all, graceNanos);
     }
 
     private static SeedLookup lookUp(SeedSource source) {

@@ -1,11 +1,10 @@
 package io.gossipdiscovery.spring.calls.internal.metrics;
 
 import io.gossipdiscovery.calls.internal.metrics.ServedRequests.Failure;
+import io.gossipdiscovery.spring.internal.loadbalancer.ClientExceptions;
 import io.micrometer.observation.Observation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.http.server.observation.ServerRequestObservationContext;
@@ -16,16 +15,6 @@ public final class ServletRequestHandler extends ServedRequestHandler<ServerRequ
 
     /** The attribute in which Spring MVC keeps an exception that it has turned into a status. */
     private static final String HANDLED_EXCEPTION = "org.springframework.web.servlet.DispatcherServlet.EXCEPTION";
-
-    /**
-     * The exceptions of Tomcat, Jetty and Spring for a client that has gone. Spring's own check
-     * also matches a broken connection to a database, which would hide an outage.
-     */
-    private static final Set<String> DISCONNECTS =
-            Set.of("ClientAbortException", "EofException", "AsyncRequestNotUsableException");
-
-    /** How many causes of an exception are examined. They may form a cycle. */
-    private static final int MAX_CAUSES = 8;
 
     public ServletRequestHandler(ApplicationContext application) {
         super(application);
@@ -56,10 +45,7 @@ public final class ServletRequestHandler extends ServedRequestHandler<ServerRequ
 
     /** A long poll that has nothing to report ends with status 503 by default. */
     private static boolean isHarmless(@Nullable Throwable error) {
-        return error instanceof AsyncRequestTimeoutException
-                || Stream.iterate(error, Objects::nonNull, Throwable::getCause)
-                        .limit(MAX_CAUSES)
-                        .anyMatch(it -> DISCONNECTS.contains(it.getClass().getSimpleName()));
+        return error instanceof AsyncRequestTimeoutException || ClientExceptions.isDisconnect(error);
     }
 
     @Override
