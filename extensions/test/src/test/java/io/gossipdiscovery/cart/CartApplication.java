@@ -1,0 +1,8 @@
+package io.gossipdiscovery.cart;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.cloud.openfeign.EnableFeignClients;
+
+@SpringBootApplication
+@EnableFeignClients
+class CartApplication {}
