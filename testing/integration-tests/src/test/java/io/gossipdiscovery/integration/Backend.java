@@ -41,6 +41,7 @@ final class Backend implements AutoCloseable {
     private volatile String status = "200 OK";
     private volatile boolean hangsUp;
     private volatile boolean hangs;
+    private volatile boolean breaksOff;
     private final Thread acceptor;
 
     /** A request. Its headers are sorted and in lower case. */
@@ -93,6 +94,11 @@ final class Backend implements AutoCloseable {
     /** Sets whether each connection is closed after its request has arrived, without an answer. */
     void hangUp(boolean hangsUp) {
         this.hangsUp = hangsUp;
+    }
+
+    /** Closes each connection in the middle of the body of its answer. */
+    void breakOffBodies() {
+        breaksOff = true;
     }
 
     void neverAnswer() {
@@ -154,6 +160,11 @@ final class Backend implements AutoCloseable {
                 boolean waits = hangs && hanging.add(connection);
                 arrivals.add(arrival);
                 if (hangsUp) {
+                    return;
+                }
+                if (breaksOff) {
+                    String start = "HTTP/1.1 " + status + "\r\nTransfer-Encoding: chunked\r\n\r\n3\r\ntwo\r\n";
+                    connection.getOutputStream().write(start.getBytes(ISO_8859_1));
                     return;
                 }
                 if (!waits) {
