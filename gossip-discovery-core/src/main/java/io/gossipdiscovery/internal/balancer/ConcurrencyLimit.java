@@ -6,22 +6,26 @@ package io.gossipdiscovery.internal.balancer;
  * are without extra calls, and falls otherwise. Not thread-safe.
  */
 final class ConcurrencyLimit {
-    /** The limit grows while answers take less than this multiple of the baseline. An answer within the grace always raises it. */
+    /** The limit grows while answers take less than this multiple of the baseline, or less than the grace of 100 ms. */
     private static final double ROOM_FACTOR = 1.5;
 
     /**
-     * Answers must also take less than this share of the timeout, unless they are about as quick as they have ever been.
-     * The baseline may come from a cold start, or from an overload that other callers have caused.
+     * For the limit to grow, answers must also take less than this share of the timeout. The baseline alone is not
+     * safe, because it may have been measured during a cold start, or during an overload that other callers have
+     * caused.
      */
     private static final double TIMEOUT_SHARE = 1 / 3.0;
 
-    /** Such an answer takes less than this multiple of the lowest baseline, which leaves room with a short timeout too. */
+    /**
+     * Answers within this multiple of the lowest baseline are exempt from {@link #TIMEOUT_SHARE}. Otherwise, a service
+     * with a short timeout would never have room.
+     */
     private static final double BEST_FACTOR = 1.1;
 
-    /** The limit grows to about this multiple of the extra calls, because nothing shows that more would fit. */
+    /** The limit stays near this multiple of the running extra calls, because nothing shows that more would fit. */
     private static final int MAX_GROWTH = 3;
 
-    /** This many successes without an extra call let a queue drain, and as many further ones give a new baseline. */
+    /** After the last extra call, this many successes let the queue drain. As many further ones give a new baseline. */
     private static final int DRAIN_SUCCESSES = 15;
 
     /** The calls that wait and are not late yet. */
@@ -60,7 +64,7 @@ final class ConcurrencyLimit {
         extra -= call.isExtra ? 1 : 0;
     }
 
-    /** If the instance stays slow without extra calls, the cause lies elsewhere, and its baseline follows. */
+    /** Updates the baseline. If the instance stays slow without extra calls, they were not the cause, so it rises. */
     void succeeded(double durationNanos) {
         calmSuccesses = extra > 0 ? 0 : calmSuccesses + 1;
         long samples = calmSuccesses - (hadExtra ? DRAIN_SUCCESSES : 0);

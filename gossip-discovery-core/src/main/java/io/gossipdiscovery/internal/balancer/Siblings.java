@@ -14,13 +14,15 @@ final class Siblings {
     /** A call is late after this multiple of the usual duration, plus the grace. */
     private static final double LATE_FACTOR = 5;
 
-    /** This much of a wait is no evidence, so that the jitter of a quick service moves no calls. */
+    /** Every call may take this much longer, so that the jitter of a quick service makes no call late. */
     static final double GRACE_NANOS = (double) MILLISECONDS.toNanos(100);
 
     /** Until the first success, there is no usual duration, and a call is late after this time. */
     private static final long FIRST_LATE_NANOS = SECONDS.toNanos(30);
 
-    /** In this many first rounds, the quicker of two instances sets the standard, whichever has answered first. */
+    /**
+     * For this many rounds, the usual duration follows the quicker of two instances, even if the slower answered first.
+     */
     private static final int FIRST_ROUNDS = 10;
 
     final Set<TrackedInstance> members = new LinkedHashSet<>();
@@ -75,8 +77,9 @@ final class Siblings {
     }
 
     /**
-     * Returns the share of bad calls on the counted instances. Suspects are left out if there are others, or one fault
-     * would excuse the next. One bad call is assumed, so that nobody is blamed for lack of a comparison.
+     * Returns the share of bad calls on the counted instances. Suspects are left out if there are other instances, or
+     * one faulty instance would make a second one look normal. One bad call is assumed, so that the share is high while
+     * there are only few calls to compare with, and no instance is blamed too early.
      */
     double badShare() {
         Tally tally = ofUnsuspected.instances > 0 ? ofUnsuspected : ofAll;
@@ -84,9 +87,9 @@ final class Siblings {
     }
 
     /**
-     * Moves the usual duration to the median of the instances' averages. While it lies between the two middle ones, it
-     * stays, so neither the slow nor the quick one of two instances sets the standard. This reads all instances, and
-     * therefore runs only once in a round.
+     * Moves the usual duration to the median of the instances' averages. If there are two middle averages, the usual
+     * duration stays where it is while it lies between them. With two instances, it thus follows neither one that
+     * becomes slow nor one that becomes quick. This reads all instances, and therefore runs only once in a round.
      */
     void succeeded() {
         if (--successesUntilUpdate > 0) {
@@ -105,7 +108,7 @@ final class Siblings {
                 if (it.isWorking()) {
                     working[ofWorking++] = it.averageNanos();
                 }
-                // An instance does not become slow because the others begin to answer at once, without doing the work.
+                // If siblings begin to answer at once without doing the work, a sound instance must not look slow.
                 established = it.isEstablished() ? Math.max(established, it.averageNanos()) : established;
             }
         }

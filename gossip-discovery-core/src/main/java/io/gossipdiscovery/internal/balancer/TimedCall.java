@@ -17,13 +17,13 @@ public final class TimedCall {
 
     boolean isLate;
 
-    /** The verdict, while it waits for those of earlier calls. */
+    /** The verdict, which is kept here until all calls that started earlier have been judged. */
     @Nullable
     Verdict verdict;
 
     enum Verdict {
         GOOD,
-        /** An error that has come on time. It sets no standard for the siblings, which do the work. */
+        /** An error on time. It counts as good for its instance, but the siblings are not compared with it. */
         QUICK_ERROR,
         BAD
     }

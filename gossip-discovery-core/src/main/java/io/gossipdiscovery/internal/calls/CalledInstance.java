@@ -24,10 +24,13 @@ final class CalledInstance {
     /** An outlier must have been suspect for this time, because one pause makes all waiting calls late at once. */
     private static final long OUTLIER_NANOS = SECONDS.toNanos(10);
 
-    /** A report needs this much {@linkplain TrackedInstance#evidence evidence}, which chance gives about once in 160,000 tries. */
+    /**
+     * A report needs this much {@linkplain TrackedInstance#evidence evidence}. Chance gives it about once in 160,000
+     * tries.
+     */
     private static final double REPORTED_EVIDENCE = 12;
 
-    /** This many failed connections need no further evidence. */
+    /** After this many failed connections, a silent instance is reported without any further evidence. */
     private static final int REPORTED_CONNECTIONS = 3;
 
     /**
@@ -56,7 +59,7 @@ final class CalledInstance {
 
     boolean wasCalled;
 
-    /** The entry whose member is being pinged, until that replies. */
+    /** The instance's entry in the catalog while a ping to its node awaits a reply, and otherwise null. */
     @Nullable
     CatalogEntry probed;
 
@@ -119,7 +122,7 @@ final class CalledInstance {
         boolean isSuccess = outcome == Outcome.SUCCESS;
         boolean isBad = isLate || !isAnswer || (judgesStatuses && !isSuccess);
         if (isAnswer && tracked.ejection() == null) {
-            // An instance that is back after a long silence is no outlier for that.
+            // A long silence has been reported as such, and must not make the instance an outlier once it is back.
             unsuspectedNanos = isSilent(nowNanos) && !isBad ? nowNanos : unsuspectedNanos;
             silentNanos = null;
         }
@@ -132,7 +135,7 @@ final class CalledInstance {
         if (tracked.ejection() != null) {
             return;
         }
-        // A status that is not judged must not be given as the reason either.
+        // If statuses are not judged, an error on time counts as a success, so that no report gives it as the reason.
         recent.add(isSuccess || !isBad, outcome.isDeclined(), isLate || outcome.isUnanswered());
         boolean answers = silentNanos == null || silentNanos - unsuspectedNanos > 0;
         if (outlierNanos != null) {
@@ -170,11 +173,11 @@ final class CalledInstance {
                 .or(() -> outlierSince().map(any -> recent.commonestFault()));
     }
 
-    /** Notes the instance's entry in the catalog, and returns the report if it is up but has long answered nothing. */
+    /** Stores the instance's entry in the catalog. Returns a report if the instance is up, but has long been silent. */
     Optional<Unresponsive> review(@Nullable CatalogEntry entry, long nowNanos) {
         listed = entry;
         if (entry == null || entry.state() != InstanceState.UP) {
-            // Gossip explains this silence, and a successor at the same address is not to blame for it.
+            // The silence of an instance that is not up is expected. A successor at its address is not to blame for it.
             upNanos = nowNanos;
             return Optional.empty();
         }

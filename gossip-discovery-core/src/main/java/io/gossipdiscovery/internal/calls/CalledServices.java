@@ -116,7 +116,8 @@ public final class CalledServices {
     /**
      * Forgets what is outdated, and updates {@link #unresponsive} and {@link #downServices}. Call this every few seconds.
      *
-     * @param certain the cause that makes a service down without waiting for 30 seconds, if any does
+     * @param certain a cause that needs no confirmation, or null. An outage with this cause is reported at once,
+     *     instead of after 30 seconds
      */
     public void review(Catalog catalog, DownService.@Nullable Cause certain, long nowNanos) {
         unresponsive = services.stream()

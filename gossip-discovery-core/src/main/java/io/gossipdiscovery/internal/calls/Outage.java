@@ -15,14 +15,15 @@ import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls to a service since its last answer that have got no response or have become late. One waiting call cannot
- * tell an export from a hang, however long it waits, so only many of them are an outage. Not thread-safe.
+ * Decides whether a whole service is down for this application. It counts the calls since the service's last answer
+ * that have got no response or have become late. An outage needs many such calls, because a single waiting call may be
+ * a long export instead of a hang. Not thread-safe.
  */
 final class Outage {
     /** An outage needs this many unanswered calls. */
     private static final int UNANSWERED_CALLS = 10;
 
-    /** This many suffice if they have ended in a failed connection or a timeout, or have found no instance. */
+    /** This many calls suffice if they have ended in a failed connection or a timeout, or have found no instance. */
     private static final int FAILED_CALLS = 3;
 
     /** An outage ends after this time without such a call, unless a thread still waits. */
@@ -31,10 +32,15 @@ final class Outage {
     /** A 503 after this time is an answer, because Spring ends a long poll with that status after 30 seconds. */
     private static final long LONG_POLL_NANOS = SECONDS.toNanos(25);
 
-    /** The late calls for which a thread still waits. They stand for the calls that a blocked application cannot make. */
+    /**
+     * The late calls for which a thread still waits. An application whose threads are all blocked makes no further
+     * calls, so these keep the outage going.
+     */
     private final Set<Call<?>> blocking = Collections.newSetFromMap(new WeakHashMap<>());
 
-    /** Whether an instance has ever been listed, or has answered. A gateway may take any other name from a request. */
+    /**
+     * Whether the service has ever had an instance or answered. If not, a gateway may have got its name from a request.
+     */
     private boolean wasListed;
 
     private boolean isHealthy;
@@ -81,8 +87,9 @@ final class Outage {
     }
 
     /**
-     * Returns the outage, however short it is. It lasts until the latest call that counts, so that a few failed calls
-     * of a quiet application do not grow into an outage while it makes no further ones.
+     * Returns the current outage, however short it is. Its length is measured up to the latest counted call instead of
+     * up to now. Otherwise, a few failed calls would grow into a long outage while a quiet application makes no further
+     * ones.
      */
     Optional<DownService> of(String service, List<CatalogEntry> listed, long nowNanos) {
         boolean wasHealthy = isHealthy;

@@ -18,10 +18,11 @@ import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Has the member of an instance pinged if that instance has served nothing shortly after a call. A frozen instance is
- * thus found after one call, and a slow one only costs a ping. Slow calls can cost a node up to 60 pings a second.
+ * Makes this node ping the node of an instance when a call to that instance has waited for a short time. If the
+ * instance is frozen, the ping gets no reply either, so one call reveals the fault. If the instance is only slow, the
+ * cost is one ping. Slow calls can cost a node up to 60 pings a second.
  *
- * <p>It reads only the instances for which a call waits. Thread-safe, but only one thread may {@link #run} it.
+ * <p>A sweep reads only the instances for which a call waits. Thread-safe, but only one thread may {@link #run} it.
  */
 public final class PingSweep {
     /** How long a call may wait before it causes a ping. */
@@ -50,7 +51,9 @@ public final class PingSweep {
         isScheduled.set(false);
     }
 
-    /** Drops the sweep that is due if all calls have been served meanwhile, as is usual. Returns whether it has. */
+    /**
+     * Cancels the scheduled sweep if no call waits any more, which is the usual case. Returns whether it has done so.
+     */
     public boolean skip() {
         if (isAnyAwaited()) {
             return false;

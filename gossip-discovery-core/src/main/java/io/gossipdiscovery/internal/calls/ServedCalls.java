@@ -5,8 +5,9 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether an instance serves this caller, which decides about it while gossip has lost its node. A status from 502 to 504
- * does not serve a call, because it may come from a proxy in front of a lost machine. Not thread-safe.
+ * Tracks whether an instance serves the calls of this application. The catalog relies on that when gossip has lost the
+ * instance's node. A response with a status from 502 to 504 does not count as served, because it may come from a proxy
+ * in front of a lost machine. Not thread-safe.
  */
 final class ServedCalls {
     /** A call that has waited for this time is not served. */

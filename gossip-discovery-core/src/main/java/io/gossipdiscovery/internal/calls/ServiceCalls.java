@@ -72,7 +72,10 @@ public final class ServiceCalls<T> {
     private @Nullable Long calledNanos;
     private volatile Findings findings = Findings.NONE;
 
-    /** A balancer of the application's own may send each instance other requests, so none of them is an outlier. */
+    /**
+     * Whether an instance can be reported as an outlier. With the starter's rules, that begins with the first pick.
+     * Until then, the application's own balancer may be choosing, and may send each instance different requests.
+     */
     private volatile boolean comparesInstances;
 
     /** What the calls module has found out about the calls. These methods run on the event loop, and must not block. */
@@ -112,7 +115,9 @@ public final class ServiceCalls<T> {
         comparesInstances = rules.judgesStatuses();
     }
 
-    /** Returns those of an application's called services that have a name. There can be several, as for HTTP and gRPC. */
+    /**
+     * Returns the objects for the service with this name. There can be several, such as one for HTTP and one for gRPC.
+     */
     public static Stream<ServiceCalls<?>> named(String service, List<ServiceCalls<?>> all) {
         return all.stream().filter(it -> it.service.equalsIgnoreCase(service));
     }
@@ -202,7 +207,7 @@ public final class ServiceCalls<T> {
         }
     }
 
-    /** Records that the service was called in a way that is no evidence, such as by a WebSocket. */
+    /** Records a call that says nothing about how its instance answers, such as a WebSocket. */
     public void markCalled(long nowNanos) {
         synchronized (balancer) {
             calledNanos = nowNanos;
@@ -355,7 +360,7 @@ public final class ServiceCalls<T> {
         return isTrueOf(target, it -> it.served.isUnserved(nowNanos));
     }
 
-    /** Returns whether an instance does not serve the calls, of which it has had one lately. */
+    /** Returns whether an instance does not serve its calls, and has been called in the last ten seconds. */
     public boolean isFailing(Target target, long nowNanos) {
         return isTrueOf(target, it -> it.served.isUnserved(nowNanos) && nowNanos - it.lastCallNanos < FAILING_NANOS);
     }

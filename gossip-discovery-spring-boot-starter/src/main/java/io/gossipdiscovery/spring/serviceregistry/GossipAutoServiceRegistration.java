@@ -137,9 +137,9 @@ public final class GossipAutoServiceRegistration
     }
 
     /**
-     * Maps Spring's readiness state to the instance status. At startup, first waits for the check of
-     * {@code registration.health-check-path}, and then until other nodes know that the application is ready, because a deployment may stop the old instance as
-     * soon as this one is ready.
+     * Maps Spring's readiness state to the instance status. At startup, this method first waits until the check of
+     * {@code registration.health-check-path} has passed. It then waits until other nodes know that the application is
+     * ready, because a deployment may stop the old instance as soon as this one is ready.
      */
     @Override
     public void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {

@@ -31,7 +31,7 @@ final class StatusFileCheck extends StatusCheck {
 
     private static final String EMPTY = "Its status file is empty.";
 
-    /** A read ends before the check would count as hanging, which would take the instance out. */
+    /** A read gives up before the check's own timeout, because checks that keep timing out make the instance DOWN. */
     private static final int READ_SECONDS = HealthStatusTracker.TIMEOUT_SECONDS - 1;
 
     /** The first read may have to wait for a mount. At this limit, the start fails. */
@@ -92,7 +92,10 @@ final class StatusFileCheck extends StatusCheck {
         return Optional.of(last);
     }
 
-    /** Empty means out of service, because a missing pod label gives such a file. So does a write to a full disk. */
+    /**
+     * An empty file means out of service, because that is what a missing pod label produces. A write to a full disk
+     * also leaves the file empty, so this case is logged and announced.
+     */
     private InstanceStatus statusOf(String text) {
         if (text.isEmpty() && !isEmpty) {
             log.warn("The file {} ({}) is empty, so this instance is out of service. {}", location, PROPERTY, FIX);

@@ -44,7 +44,7 @@ public final class GatewayRequests {
                 : !attributes.containsKey(RESPONSE);
     }
 
-    /** Returns whether a thread waits for the call. Of all clients, only Feign describes no cookies. */
+    /** Returns whether a thread waits for the call. Feign is recognized as the only client whose cookies are null. */
     static boolean isBlocking(Request<?> request) {
         RequestData data = dataOf(request);
         return request instanceof LoadBalancerRequestAdapter

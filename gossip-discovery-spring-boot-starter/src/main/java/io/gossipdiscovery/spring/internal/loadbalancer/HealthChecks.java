@@ -22,8 +22,9 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Offers the current instances that have passed Spring's health checks, so that one which stops does not wait for the
- * checks of the others. Each list that the checks get cancels the running ones, so they get only the changes. Thread-safe.
+ * Offers the instances that are currently listed and have passed Spring's health checks. Each call compares the two
+ * lists, so an instance that stops leaves at once, without waiting for the checks of the others. Spring cancels its
+ * running checks whenever it gets a list, so this class passes a list on only if it has changed. Thread-safe.
  */
 final class HealthChecks extends DelegatingServiceInstanceListSupplier {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -64,9 +65,9 @@ final class HealthChecks extends DelegatingServiceInstanceListSupplier {
     }
 
     /**
-     * Rebuilds a predefined supplier with the same HTTP client, unless its checks repeat only with each refetch.
+     * Rebuilds Spring's predefined supplier with the same HTTP client, unless {@code repeat-health-check} is false.
      *
-     * @param name the name of the bean, which tells its blocking client
+     * @param name the name of the bean, which shows whether blocking checks use RestClient or RestTemplate
      */
     static ServiceInstanceListSupplier rebuild(
             HealthCheckServiceInstanceListSupplier predefined,

@@ -57,7 +57,7 @@ public final class HealthPathCheck implements AopInfrastructureBean {
                 "Write a path such as /actuator/health, or a URL such as http://localhost:9090/actuator/health.");
     }
 
-    /** Returns a sentence about the latest request, while the start waits for a better answer. */
+    /** Returns a sentence that says how the latest request has failed, or empty if the start is not waiting for one. */
     public Optional<String> failure() {
         return failure;
     }

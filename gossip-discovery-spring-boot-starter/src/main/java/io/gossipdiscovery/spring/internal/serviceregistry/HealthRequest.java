@@ -21,7 +21,7 @@ final class HealthRequest {
     /** How long the request waits for the connection, and then for each part of the answer. */
     private static final int TIMEOUT_MILLIS = 10_000;
 
-    /** The rest of a longer body is not read, so that it does not count as Actuator's. */
+    /** A longer body is cut off here. It then cannot be parsed, and so does not pass as Actuator's answer. */
     private static final int MAX_BODY_BYTES = 1 << 20;
 
     private HealthRequest() {}
@@ -51,7 +51,10 @@ final class HealthRequest {
         }
     }
 
-    /** Actuator gives this answer as long as the application is not ready, which it cannot be before the check passes. */
+    /**
+     * Actuator answers OUT_OF_SERVICE while the application is not ready. That answer must pass, because the
+     * application becomes ready only after this check.
+     */
     private static boolean isOutOfService(HttpURLConnection http) throws IOException {
         try (InputStream body = http.getErrorStream()) {
             String json = body == null ? "{}" : new String(body.readNBytes(MAX_BODY_BYTES), StandardCharsets.UTF_8);
@@ -62,7 +65,10 @@ final class HealthRequest {
         }
     }
 
-    /** An application need not trust its own certificate, which seldom names its IP address. The request has no secret. */
+    /**
+     * Accepts any certificate, because an application may not trust its own, which seldom names its IP address. That is
+     * safe here, because the check only asks whether the server answers.
+     */
     private static final class AnyServer implements X509TrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String authType) {}

@@ -29,7 +29,7 @@ import java.util.function.Function;
  * @param <T> the type in which the HTTP or RPC client describes an instance
  */
 public final class PriorityBalancer<T> {
-    /** Before the first success, an abandoned call counts as a timeout after this time. */
+    /** Until a call has succeeded, the statistics count an abandoned call as a timeout if it has waited this long. */
     private static final long FIRST_HANGING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final ServiceCalls<T> engine;

@@ -43,7 +43,7 @@ public final class BalancedService implements CalledService.Choices, CalledServi
         called = new CalledService(node, instances.balancer().engine(), this, this);
     }
 
-    /** Returns the starter's object for the service, which asks and tells this one. */
+    /** Returns the starter's object for the service, which uses this one for its choices and as its listener. */
     public CalledService called() {
         return called;
     }
