@@ -415,9 +415,6 @@ tests:
         values: 1x12
       - series: gossip_diagnosis{gossip_cluster="shop", kind="instances_lost", reason="crash_loop", gossip_service="tax", job="cart", instance="a"}
         values: 1x12
-      # A node of 0.1.0 gives no reason.
-      - series: gossip_diagnosis{gossip_cluster="shop", kind="instances_lost", gossip_service="users", job="cart", instance="a"}
-        values: 1x12
     alert_rule_test:
       - alertname: GossipDiagnosis
         eval_time: 2m
@@ -437,10 +434,6 @@ tests:
           - exp_labels: { severity: warning, gossip_cluster: shop, gossip_service: tax, kind: instances_lost, reason: crash_loop }
             exp_annotations:
               summary: tax keeps crashing
-              description: *details
-          - exp_labels: { severity: warning, gossip_cluster: shop, gossip_service: users, kind: instances_lost }
-            exp_annotations:
-              summary: users has an instance that is unhealthy, does not reply or has crashed
               description: *details
 
   - name: a problem names its service or application, and a cut link is told once

@@ -66,7 +66,6 @@ groups:
             {{- else if eq $labels.reason "no_reply" }}has an instance that does not reply
             {{- else if eq $labels.reason "crashed" }}has an instance that has crashed and was not replaced
             {{- else if eq $labels.reason "crash_loop" }}keeps crashing
-            {{- else if eq $labels.kind "instances_lost" }}has an instance that is unhealthy, does not reply or has crashed
             {{- else }}has the problem {{ $labels.kind }}{{ end }}
           description: "The page of any member of the cluster {{ $labels.gossip_cluster }} has the details. If you removed a crashed service on purpose, restart its callers."
 
