@@ -167,7 +167,7 @@
         <dependency>
             <groupId>de.codecentric</groupId>
             <artifactId>spring-boot-admin-starter-server</artifactId>
-            <version>4.1.2</version>
+            <version>4.1.5</version>
             <scope>test</scope>
         </dependency>
     </dependencies>

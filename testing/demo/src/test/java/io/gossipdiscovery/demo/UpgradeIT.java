@@ -51,7 +51,7 @@ class UpgradeIT {
         key = Files.writeString(
                 folder.resolve("cluster.key"), Base64.getEncoder().encodeToString(new SecureRandom().generateSeed(32)));
         Path sample = RELEASED.resolve("sample-app/target/sample-app.jar");
-        released = new Release("0.2.0", sample, RELEASED.resolve(COMMAND_LINE));
+        released = new Release("0.3.0", sample, RELEASED.resolve(COMMAND_LINE));
         today = new Release(
                 Build.property("project.version"), withClassesOf(sample, folder), ROOT.resolve(COMMAND_LINE));
     }

@@ -1,6 +1,12 @@
 package io.gossipdiscovery.publishing;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.Arguments;
+import java.util.stream.Stream;
+import java.io.IOException;
+import io.gossipdiscovery.processes.Build;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +24,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Execution(ExecutionMode.SAME_THREAD)
 @Tag("gradle")
 class GradleIT {
+    private static final String BOOT = Build.property("spring-boot.version");
+    private static final String CLOUD = Build.property("spring-cloud.version");
+
     /** The test module depends on the core directly, which once brought a second version of Netty. */
     private static final String APPLICATION = """
             dependencies {
@@ -27,14 +36,28 @@ class GradleIT {
             bootJar { archiveFileName = 'application.jar'; destinationDirectory = file('target') }
             """;
 
+    static Stream<Arguments> lines() throws IOException {
+        String boot3 = Build.property("boot3.spring-boot.version");
+        String cloud3 = Build.property("boot3.spring-cloud.version");
+        return Stream.of(
+                arguments(BOOT, CLOUD, "spring-boot-starter", "enforcedPlatform", "4.2."),
+                arguments(oldest("boot4"), oldest("cloud4"), "spring-boot-starter", "enforcedPlatform", "4.2."),
+                arguments(boot3, cloud3, "spring-boot3-starter", "enforcedPlatform", "4.1."),
+                arguments(boot3, cloud3, "spring-boot3-starter", "platform", "4.1."),
+                arguments(oldest("boot3"), oldest("cloud3"), "spring-boot3-starter", "enforcedPlatform", "4.1."));
+    }
+
+    private static String oldest(String library) throws IOException {
+        return Pattern.compile("(?m)^oldest_" + library + "=(.*)")
+                .matcher(Files.readString(Workspace.ROOT.resolve(".ci/run")))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+
     @ParameterizedTest
-    @CsvSource({
-        "4.2.0, 2026.0.0, spring-boot-starter, enforcedPlatform, 4.2.",
-        "4.0.10, 2025.1.5, spring-boot-starter, enforcedPlatform, 4.2.",
-        "3.5.16, 2025.0.1, spring-boot3-starter, enforcedPlatform, 4.1.",
-        "3.5.16, 2025.0.1, spring-boot3-starter, platform, 4.1.",
-        "3.4.13, 2024.0.2, spring-boot3-starter, enforcedPlatform, 4.1."
-    })
+    @MethodSource("lines")
     void anApplicationGetsOneSpringBootAndOneNettyAndAnswers(
             String boot, String cloud, String starter, String platform, String netty, Release release)
             throws Exception {
@@ -45,8 +68,8 @@ class GradleIT {
                 .findFirst()
                 .orElseThrow()
                 .group(1)
-                .replace("'4.2.0'", "'" + boot + "'")
-                .replace("2026.0.0", cloud)
+                .replace("'" + BOOT + "'", "'" + boot + "'")
+                .replace(CLOUD, cloud)
                 .replace("discovery-spring-boot-starter", "discovery-" + starter)
                 .replaceFirst("discovery-bom:[^']*", "discovery-bom:" + Release.VERSION)
                 .replace("enforcedPlatform", platform);

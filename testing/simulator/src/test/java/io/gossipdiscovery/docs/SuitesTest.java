@@ -58,6 +58,15 @@ class SuitesTest {
                         matches(Pattern.compile("(?m)^oldest_\\w+=(.*)"), read(ROOT.resolve(".ci/run"))));
     }
 
+    @Test
+    void theGradleBuildOfTheGuideHasTheVersionsThatWeBuildWith() {
+        Pattern versions = Pattern.compile("<spring-(?:boot|cloud).version>([^<]*)");
+
+        assertThat(matches(Pattern.compile("(?:boot' version '|cloud-dependencies:)([^']*)"), read(ROOT.resolve("docs/guide/start.md"))))
+                .hasSize(2)
+                .isEqualTo(matches(versions, read(ROOT.resolve("pom.xml"))));
+    }
+
     private static String scriptName(String suite) {
         return suite.equals("kubernetes") ? "kubernetes-all" : suite;
     }

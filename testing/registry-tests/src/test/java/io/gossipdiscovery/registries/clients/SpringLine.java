@@ -16,7 +16,7 @@ import java.util.Map;
 /** A version of Spring Boot and Spring Cloud on which {@link OldApplication} can run. */
 public enum SpringLine {
     BOOT_2_7("2.7.18", "2021.0.9"),
-    BOOT_3_5("3.5.16", "2025.0.0"),
+    BOOT_3_5(Build.property("boot3.spring-boot.version"), Build.property("boot3.spring-cloud.version")),
     BOOT_4(Build.property("spring-boot.version"), Build.property("spring-cloud.version"));
 
     private final String boot;
