@@ -1,8 +1,9 @@
 package io.gossipdiscovery.internal.report.history;
 
+import static io.gossipdiscovery.internal.report.Sentences.names;
+
 import io.gossipdiscovery.internal.report.history.Explanation.Probe;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
-import java.util.List;
 
 /** Formats probe results and failure reasons for a member's history. */
 final class HistoryFormatter {
@@ -17,10 +18,9 @@ final class HistoryFormatter {
             };
             return "replied " + path + " after " + probe.millis() + " ms";
         }
-        StringBuilder text = new StringBuilder();
-        text.append("did not reply to ").append(probe.attempts());
-        text.append(probe.attempts() == 1 ? " ping in " : " pings in ");
-        text.append(probe.millis()).append(" ms");
+        // A refused connection can end a probe before its first regular attempt.
+        String pings = probe.attempts() > 1 ? probe.attempts() + " pings" : "1 ping";
+        StringBuilder text = new StringBuilder("did not reply to " + pings + " in " + probe.millis() + " ms");
         if (probe.tcp() != null) {
             text.append(
                     switch (probe.tcp()) {
@@ -30,10 +30,10 @@ final class HistoryFormatter {
                     });
         }
         if (!probe.helpers().isEmpty()) {
-            text.append("; no reply to ").append(list(probe.helpers())).append(" either");
+            text.append("; no reply to ").append(names(probe.helpers().stream())).append(" either");
         }
         if (!probe.missingHelpers().isEmpty()) {
-            text.append("; no answer to this node from ").append(list(probe.missingHelpers()));
+            text.append("; no answer to this node from ").append(names(probe.missingHelpers().stream()));
         }
         return text.toString();
     }
@@ -44,13 +44,5 @@ final class HistoryFormatter {
             case FROZEN -> "it accepts connections, but does not reply";
             case CONNECTION_REFUSED -> "connection refused";
         };
-    }
-
-    /** Joins names in the form "a, b and c". */
-    static String list(List<String> names) {
-        int last = names.size() - 1;
-        return last < 1
-                ? String.join("", names)
-                : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
     }
 }

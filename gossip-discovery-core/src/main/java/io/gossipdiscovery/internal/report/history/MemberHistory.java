@@ -1,6 +1,7 @@
 package io.gossipdiscovery.internal.report.history;
 
 import io.gossipdiscovery.internal.common.ListChange;
+import io.gossipdiscovery.internal.report.Sentences;
 import io.gossipdiscovery.internal.report.history.Explanation.Agreement;
 import io.gossipdiscovery.internal.report.history.Explanation.Kind;
 import io.gossipdiscovery.internal.report.history.Explanation.Probe;
@@ -51,11 +52,14 @@ final class MemberHistory {
     Member latest;
 
     /**
-     * The member as it was when it last had services. Lets log entries show a service name even
+     * The current process as it was when it last had services. Lets log entries show a service name even
      * after the member has deregistered.
      */
     @Nullable
     Member named;
+
+    /** The latest process at this address that has had services, which may be an earlier one. */
+    private @Nullable Member registered;
 
     MemberHistory(History history) {
         this.history = history;
@@ -64,16 +68,15 @@ final class MemberHistory {
     void changed(@Nullable Member before, Member after, Instant now) {
         Member same = before != null && before.id().equals(after.id()) ? before : null;
         latest = after;
-        Member known = named;
         Status last = status;
-        if (known == null || after.firstInstance().isPresent()) {
+        if (named == null || !named.id().equals(after.id()) || after.firstInstance().isPresent()) {
             named = after;
         }
         status = nextStatus(same, after, now);
         if (same == null || !after.status().isLive()) {
             agreement = Agreement.UNKNOWN;
         }
-        wasProbeRefused &= same != null;
+        wasProbeRefused &= same != null && after.status() != MemberStatus.ALIVE;
         if (same != null) {
             statusChanged(same, after, last);
             instanceChanged(same, after);
@@ -84,8 +87,9 @@ final class MemberHistory {
         } else if (after.status() != MemberStatus.ALIVE) {
             addStep(Kind.FOUND, "was " + after.status() + " when this node found it");
         }
-        if (after.status().isLive() && after.firstInstance().isPresent()) {
-            servicesKnown(known, after);
+        if (after.firstInstance().isPresent()) {
+            servicesKnown(registered, after);
+            registered = after;
         }
     }
 
@@ -129,8 +133,8 @@ final class MemberHistory {
 
     /** Records JOINED or RESTARTED when the services of a new process first become known. */
     private void servicesKnown(@Nullable Member known, Member after) {
-        Instance former = known == null ? null : known.firstInstance().orElse(null);
-        if (known != null && former != null && known.id().equals(after.id())) {
+        Instance former = known == null ? null : known.instances().get(0);
+        if (!after.status().isLive() || (known != null && known.id().equals(after.id()))) {
             return;
         }
         if (former != null && isSameInstance(former, after.instances().get(0))) {
@@ -233,7 +237,7 @@ final class MemberHistory {
      */
     void suspected(Rumor.Suspect suspicion, int reporters, @Nullable Instant deadAt) {
         FailureEvidence evidence = suspicion.evidence();
-        FailureEvidence last = status.evidence();
+        FailureEvidence last = refuses() ? FailureEvidence.CONNECTION_REFUSED : status.evidence();
         FailureEvidence strongest = last == null || last.compareTo(evidence) < 0 ? evidence : last;
         status = new Status(status.since(), strongest, reporters, deadAt, status.instances());
         List<NodeId> by = List.of(suspicion.reporter());
@@ -248,18 +252,17 @@ final class MemberHistory {
         }
         Instant diedAt = history.now().minusSeconds(Math.min(dead.ageSeconds(), MAX_AGE_SECONDS));
         int reporters = Math.max(status.reporters(), by.size());
-        status = new Status(status.since(), dead.evidence(), reporters, diedAt, status.instances());
-        Report report = new Report(names(by), dead.evidence(), by.size(), null);
-        addReport(Kind.DECLARED_DEAD, "declared dead", by, report);
+        // A rumor states a refusal only if it has shortened the suspicion, which takes witnesses. A sole survivor has none.
+        FailureEvidence evidence = refuses() ? FailureEvidence.CONNECTION_REFUSED : dead.evidence();
+        status = new Status(status.since(), evidence, reporters, diedAt, status.instances());
+        addReport(Kind.DECLARED_DEAD, "declared dead", by, new Report(names(by), evidence, by.size(), null));
     }
 
     /** Adds a history entry such as "suspected by this node and cart-2: no reply". */
     private void addReport(Kind kind, String verb, List<NodeId> by, Report report) {
-        List<String> names = by.stream()
-                .map(id -> id.equals(history.self) ? "this node" : history.name(id))
-                .toList();
+        String names = Sentences.names(by.stream().map(id -> id.equals(history.self) ? "this node" : history.name(id)));
         String reason = HistoryFormatter.of(report.evidence());
-        addStep(kind, verb + " by " + HistoryFormatter.list(names) + ": " + reason, null, report);
+        addStep(kind, verb + " by " + names + ": " + reason, null, report);
     }
 
     void addStep(Kind kind, String text) {

@@ -17,6 +17,7 @@ import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult.ReplyPath;
 import io.gossipdiscovery.internal.swim.runtime.ProbeResult.TcpAnswer;
+import io.gossipdiscovery.model.Member;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
 import java.time.Instant;
@@ -109,6 +110,49 @@ class MemberHistoryTest {
         assertThat(steps(STOCK))
                 .extracting(Step::kind, Step::earlier)
                 .containsExactly(tuple(Kind.SUSPECTED, true), tuple(Kind.RESTARTED, false));
+    }
+
+    @Test
+    void aLaterProcessAtAnAddressDoesNotInheritItsName() {
+        Member stopped = member(STOCK, "stock-4", MemberStatus.LEFT);
+        history.memberChanged(unknown(STOCK, MemberStatus.ALIVE), stopped);
+        NodeId later = node(2, 200);
+        history.memberChanged(stopped, unknown(later, MemberStatus.ALIVE));
+
+        history.memberChanged(unknown(later, MemberStatus.ALIVE), unknown(later, MemberStatus.SUSPECT));
+        history.memberChanged(unknown(later, MemberStatus.SUSPECT), unknown(later, MemberStatus.ALIVE));
+
+        assertThat(history.entries())
+                .filteredOn(it -> it.kind() == HistoryEntry.Kind.RECOVERED)
+                .extracting(it -> it.member().name())
+                .containsExactly("10.0.0.2:7946");
+    }
+
+    @Test
+    void aDeathKeepsTheRefusalThatThisNodeHasSeen() {
+        history.probeEnded(new ProbeResult(STOCK, null, 0, List.of(), List.of(), TcpAnswer.REFUSED, 300_000_000));
+        suspect(STOCK, 1);
+        assertThat(history.status(STOCK.address()).evidence()).isEqualTo(FailureEvidence.CONNECTION_REFUSED);
+
+        history.memberDeclaredDead(new Rumor.Dead(STOCK, 1, SELF, 0, NO_REPLY, null), true);
+        history.memberChanged(unknown(STOCK, MemberStatus.SUSPECT), member(STOCK, "stock-1", MemberStatus.DEAD));
+
+        assertThat(history.terminatedInstances()).singleElement().matches(TerminatedInstance::hasCertainlyEnded);
+        assertThat(steps(STOCK))
+                .extracting(Step::text)
+                .startsWith("did not reply to 1 ping in 300 ms; refused a TCP connection")
+                .endsWith("declared dead by this node: connection refused");
+    }
+
+    @Test
+    void aRefusalIsForgottenWhenTheMemberRefutesIt() {
+        history.probeEnded(new ProbeResult(STOCK, null, 3, List.of(), List.of(), TcpAnswer.REFUSED, 300_000_000));
+        suspect(STOCK, 1);
+        history.memberChanged(unknown(STOCK, MemberStatus.SUSPECT), unknown(STOCK, MemberStatus.ALIVE));
+
+        history.memberDeclaredDead(new Rumor.Dead(STOCK, 2, CART, 0, NO_REPLY, null), false);
+
+        assertThat(history.status(STOCK.address()).evidence()).isEqualTo(NO_REPLY);
     }
 
     @Test
