@@ -70,7 +70,7 @@ class ProblemsTest {
                 .allMatch(Problem::affectsCalls)
                 .map(Problem::detail)
                 .satisfiesExactly(
-                        it -> assertThat(it).matches("That is (\\S+) of \\1\\."),
+                        it -> assertThat(it).matches("That is (\\S+) of \\1 in the last \\d+ s\\."),
                         it -> assertThat(it).contains(Symptom.NO_INSTANCE.text()));
         assertThat(count("stock", "error"))
                 .isPositive()

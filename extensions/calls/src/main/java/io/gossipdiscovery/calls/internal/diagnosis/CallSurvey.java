@@ -336,21 +336,12 @@ public final class CallSurvey {
                 .about(services, null));
     }
 
-    /** Returns the members of the sample that have given no valid answer. */
-    private Stream<Member> unanswered() {
-        Set<String> absent = missing.stream()
-                .filter(it -> it.gap() != Gap.TRUNCATED)
-                .map(Missing::member)
-                .collect(Collectors.toSet());
-        return sample.members().stream().filter(it -> absent.contains(it.name()));
-    }
-
     /** Returns a problem if no member of some application has answered. */
     private Optional<Problem> unknownCalls() {
-        List<String> silent = unanswered()
-                .map(MemberSample::applicationOf)
+        List<String> silent = missing.stream()
+                .map(Missing::application)
                 .filter(it -> !starts.containsKey(it))
-                .distinct()
+                .sorted()
                 .toList();
         if (silent.isEmpty()) {
             return Optional.empty();
@@ -359,7 +350,7 @@ public final class CallSurvey {
                 ProblemKind.CALLS_UNKNOWN,
                 silent.get(0),
                 false,
-                "The calls of " + names(silent.stream()) + " are unknown.",
-                "No member has reported them."));
+                "No member of " + names(silent.stream()) + " reports its outgoing calls.",
+                "They are missing from the call graph."));
     }
 }

@@ -72,10 +72,11 @@ final class CallWording {
                 .limit(MAX_CALLEES)
                 .map(it -> String.format(
                         Locale.ROOT,
-                        "%,d of its %,d calls to %s failed.",
+                        "%,d of its %,d calls to %s failed in the last %d s.",
                         it.getValue().errors(),
                         it.getValue().calls(),
-                        it.getKey()))
+                        it.getKey(),
+                        age))
                 .toList();
     }
 
@@ -108,7 +109,7 @@ final class CallWording {
     }
 
     /**
-     * Returns the counts behind the summary, as sentences.
+     * Returns the counts behind the summary and their period, as sentences.
      *
      * @param latestError how the latest failed call has ended, or null for served requests
      */
@@ -116,9 +117,8 @@ final class CallWording {
         BadCallRate stated = it.stated();
         CallSeries series = it.series();
         StringBuilder text = new StringBuilder("That is " + stated.counts());
-        if (stated.scaledCalls() > stated.calls()) {
-            text.append(" in a sample");
-        }
+        text.append(stated.scaledCalls() > stated.calls() ? " in a sample of" : " in");
+        text.append(" the last ").append(stated.toAge()).append(" s");
         if (it.metric() == Metric.ERRORS && latestError != null && latestError != Symptom.ERROR && !it.hasEnded()) {
             text.append(", of which the latest ").append(latestError.text());
         }
@@ -171,10 +171,8 @@ final class CallWording {
 
     private static List<String> details(ServiceAnomaly it, List<MemberGroup<Called>> ownCalls) {
         List<String> all = new ArrayList<>();
-        if (it.outliers() == null) {
-            all.add(evidence(it.anomaly(), it.latestError()));
-        } else if (it.outliers().anomaly() != it.anomaly()) {
-            all.add(rate(it));
+        if (it.outliers() == null || it.outliers().anomaly() != it.anomaly()) {
+            all.add((it.outliers() == null ? "" : rate(it) + " ") + evidence(it.anomaly(), it.latestError()));
         }
         all.add(whatFails(it));
         all.addAll(failedCalls(ownCalls, it));

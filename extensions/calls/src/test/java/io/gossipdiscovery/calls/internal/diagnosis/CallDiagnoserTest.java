@@ -82,14 +82,14 @@ class CallDiagnoserTest {
 
         assertThat(diagnose()).map(Problem::subject).containsExactly("tax", "billing", "orders");
         assertThat(diagnose().get(1).detail())
-                .isEqualTo("That is 8 of 8. 8 of its 18 calls to tax failed. This affects orders.");
+                .isEqualTo("That is 8 of 8 in the last 5 s. 8 of its 18 calls to tax failed in the last 10 s. This affects orders.");
         assertThat(diagnose())
                 .startsWith(new Problem(
                         CALLS_FAIL,
                         "tax",
                         Problem.Severity.CRITICAL,
                         "100 % of the calls to tax fail.",
-                        "That is 8 of 8. This affects billing.",
+                        "That is 8 of 8 in the last 5 s. This affects billing.",
                         fault,
                         "0 %",
                         List.of("tax"),
@@ -113,7 +113,7 @@ class CallDiagnoserTest {
         assertThat(diagnose()).map(Problem::kind, Problem::subject).containsExactly(tuple(CALLER_FAILS, "orders"));
         assertThat(texts())
                 .containsExactly(
-                        "100 % of the calls from orders to billing fail (since 2030-01-01T00:01:00Z; before: 0 %). That is 10 of 10."
+                        "100 % of the calls from orders to billing fail (since 2030-01-01T00:01:00Z; before: 0 %). That is 10 of 10 in the last 6 s."
                                 + " Of the calls from shop and cart, 0 % fail. 100 % of the calls to orders fail.");
         assertThat(survey().callGraph().edges())
                 .filteredOn(it -> it.service().equals("billing"))
@@ -157,7 +157,7 @@ class CallDiagnoserTest {
 
         assertThat(texts())
                 .startsWith(
-                        "100 % of the recent calls to tax failed (since 2030-01-01T00:01:00Z; before: 0 %). That is 4 of 4."
+                        "100 % of the recent calls to tax failed (since 2030-01-01T00:01:00Z; before: 0 %). That is 4 of 4 in the last 63 s."
                                 + " No call has followed, as with an open circuit breaker. This affects orders.");
     }
 
@@ -200,7 +200,7 @@ class CallDiagnoserTest {
                 .map(Problem::summary, Problem::detail, Problem::affectsCalls)
                 .containsExactly(tuple(
                         "100 % of the calls to tax take over 250 ms.",
-                        "That is 20 of 20, with 20 still waiting. The p95 latency rose from about 15 ms to 32.0 s. This affects orders.",
+                        "That is 20 of 20 in the last 311 s, with 20 still waiting. The p95 latency rose from about 15 ms to 32.0 s. This affects orders.",
                         false));
     }
 
@@ -288,7 +288,7 @@ class CallDiagnoserTest {
         assertThat(diagnose())
                 .map(Problem::text, Problem::affectsCalls)
                 .containsExactly(tuple(
-                        "tax has no instance (since 2030-01-01T00:00:00Z). The last one, tax-1, was stopped. 100 % of the calls to tax fail. That is 8 of 8, of which the latest found no instance. This affects orders.",
+                        "tax has no instance (since 2030-01-01T00:00:00Z). The last one, tax-1, was stopped. 100 % of the calls to tax fail. That is 8 of 8 in the last 5 s, of which the latest found no instance. This affects orders.",
                         true));
     }
 
@@ -312,7 +312,7 @@ class CallDiagnoserTest {
         silent.add("orders-1");
         assertThat(diagnose()).isEmpty();
         silent.add("orders-2");
-        assertThat(texts()).containsExactly("The calls of orders are unknown. No member has reported them.");
+        assertThat(texts()).containsExactly("No member of orders reports its outgoing calls. They are missing from the call graph.");
     }
 
     @Test

@@ -56,7 +56,7 @@ class ExitCodesTest {
         Result result = cluster.run("services");
         never.complete(null);
 
-        assertThat(result.out()).contains("The calls of stock are unknown.");
+        assertThat(result.out()).contains("No member of stock reports its outgoing calls.");
         assertThat(result.code()).isEqualTo(3);
     }
 
