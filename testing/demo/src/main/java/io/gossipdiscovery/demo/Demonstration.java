@@ -133,8 +133,17 @@ public final class Demonstration implements AutoCloseable {
             say("No instance of orders is running. Press n to start one.");
             return;
         }
-        String name = system.newest().name();
-        count(SECONDS_TO_COUNT, () -> sayUnlisted(verb, name, system.endNewest(ending)));
+        SampleProcess newest = system.newest();
+        if (system.orders().size() > 1) {
+            count(SECONDS_TO_COUNT, () -> sayUnlisted(verb, newest.name(), system.endNewest(ending)));
+            return;
+        }
+        // shop may keep listing the last instance as a last resort, so there is nothing to wait for.
+        count(SECONDS_TO_COUNT, () -> {
+            ending.accept(newest);
+            newest.awaitEnd();
+            say("%s %s, which was the last running instance. Press n to start one.", verb, newest.name());
+        });
     }
 
     private void freeze() {

@@ -167,6 +167,10 @@ final class SampleProcess {
         process.resume();
     }
 
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
     void awaitEnd() {
         process.awaitEnd();
     }

@@ -32,11 +32,19 @@ final class SampleSystem implements AutoCloseable {
 
     /** Returns the running instances of {@code orders}, oldest first, without the frozen one. */
     List<SampleProcess> orders() {
+        forgetEnded();
         return List.copyOf(orders);
     }
 
     Optional<SampleProcess> frozen() {
+        forgetEnded();
         return frozen;
+    }
+
+    /** The user may end a process from outside, and nothing must wait for it afterwards. */
+    private void forgetEnded() {
+        orders.removeIf(it -> !it.isAlive());
+        frozen = frozen.filter(SampleProcess::isAlive);
     }
 
     SampleProcess newest() {
@@ -45,6 +53,7 @@ final class SampleSystem implements AutoCloseable {
 
     /** Starts instances of {@code orders}, and waits until {@code shop} lists them. */
     void startOrders(int count, String... settings) {
+        forgetEnded();
         for (int i = 0; i < count; i++) {
             orders.add(new SampleProcess("orders", "orders-" + ++ordersStarted, libraries, List.of(settings)));
         }

@@ -40,6 +40,10 @@ class SampleIT {
         system.orders().forEach(SampleIT::assertNoWarning);
 
         killTheSecondInstance();
+
+        // The keys of the demonstration must not wait for a process that the user has killed.
+        system.newest().kill();
+        assertThat(system.orders()).isEmpty();
     }
 
     @Test
