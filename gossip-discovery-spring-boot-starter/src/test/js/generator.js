@@ -357,14 +357,15 @@ export function generateExplanation(random, { members }) {
         text: 'was found',
         localHealth: 0,
         earlier: false,
-        millis: 500 + random.below(100),
-        attempts: 1 + random.below(3),
+        millis: random.pick([500, 7000]) + random.below(100),
+        attempts: random.below(4),
         helpers: random.some(2, name),
         tcp: random.pick(['ACCEPTED', 'REFUSED', undefined]),
         by: [name()],
         evidence: random.pick(EVIDENCE),
     });
-    return { name: '', address: '', confirmations: random.below(4), steps: random.some(24, step) };
+    const lastReply = instant(time - random.pick([0, 600, 9000]));
+    return { name: '', address: '', lastReply, confirmations: random.below(4), steps: random.some(24, step) };
 }
 
 /**

@@ -12,9 +12,12 @@ import { setCalls } from '../../main/js/page/facts/calls.js';
 import { readCluster } from '../../main/js/page/facts/cluster.js';
 import { reasonText } from '../../main/js/page/facts/states.js';
 import { clockWithSeconds, exactDuration } from '../../main/js/page/facts/text.js';
+import { readChart } from '../../main/js/page/sections/charts.js';
 import { drawPage } from '../../main/js/page/sections/frame.js';
 import { drawPanel } from '../../main/js/page/sections/panel.js';
 import { findSentence } from '../../main/js/page/sections/sentence.js';
+import { drawServicePanel } from '../../main/js/page/sections/service-panel.js';
+import { drawTryIt } from '../../main/js/page/sections/try-it.js';
 import { viewOf } from '../../main/js/page/view.js';
 import { generateExplanation, generateQuery, generateReport, NOW, Random } from './generator.js';
 
@@ -27,6 +30,7 @@ const MISTAKES = [
     /\b[Aa]ll [012] /,
     /(?<![\d.,:-])1 (other )?(instance|member|service|request|connection|time)s\b/,
     /(?<![\d.,:-])1 of \d+ [a-z ]*\b(are|reply)\b/,
+    /probed it 0/,
     /(is|been) (outlier|unknown status)/,
     /(?<![\d.,:-])\d+ (instances of \S+|members) (is|was|agrees|reported that it|died\. It)/,
 ];
@@ -60,6 +64,33 @@ function forEachView(check, changes = () => ({})) {
             }
         }
     }
+}
+
+const instant = age => new Date(NOW - age).toISOString();
+
+/** Returns a report of shop-1, which serves the page, and of some instances of orders on the same machine. */
+function localReport(orders) {
+    const report = generateReport(new Random(1));
+    const names = ['shop-1', ...Array.from({ length: orders }, (_, i) => `orders-${i + 1}`)];
+    const members = names.map((name, i) => (
+        { name, address: `127.0.0.1:${7946 + i}`, id: name, status: 'ALIVE', started: instant(300_000), labels: {}, services: [name.split('-')[0]] }));
+    const [shop, ...others] = members.map(({ name, address }, i) => (
+        { id: name, host: '127.0.0.1', port: 8080 + i, version: '', metadata: { 'management.port': `${9080 + i}` }, node: address, state: 'UP', callable: true }));
+    const self = { ...report.self, ...members[0] };
+    return { ...report, self, members, services: { shop: [shop], orders: others }, absent: [], ended: [], events: [], diagnosis: [], callGraph: undefined };
+}
+
+/** Deregisters the newest instance of orders. Its member gets the given status. */
+function deregister(report, age, status) {
+    const { id, host, port, version, node } = report.services.orders.pop();
+    const member = Object.assign(report.members.find(it => it.address === node), { name: node, services: [], status });
+    const cause = status === 'LEFT' ? 'LEFT' : 'DEREGISTERED';
+    report.ended.push({ name: id, service: 'orders', id, host, port, version, node, started: member.started, at: instant(age), cause });
+    return report;
+}
+
+function viewFor(report, choices = {}) {
+    return viewOf({ report, cluster: readCluster(report), query: '', shown: '', service: '', failure: '', ...choices }, 0);
 }
 
 test('each view can be drawn, in English', () => {
@@ -210,4 +241,73 @@ test('the sum of the requests says what it has added up', () => {
         measuredText(graph, { isMixed: false }),
         '2 of 2,363 requests to orders and shop failed in the last minute. A request counts at each service that it passes.',
     );
+});
+
+test('the steps of a panel have their times of day, in order', () => {
+    let count = 0;
+    forEachView(view => {
+        const steps = textOf(drawPanel(view)).split(/How it was detected|What happened before/)[1] ?? '';
+        const times = steps.match(/^\d\d:\d\d:\d\d\.\d$/gm) ?? [];
+        assert.ok(!steps || times.length > 0, steps);
+        assert.deepEqual(times, times.toSorted());
+        count += times.length;
+    });
+    assert.ok(count > 0);
+});
+
+test('a bar does not divide by the time before the first call', () => {
+    for (const seconds of [3, 8, 20, 45, 59]) {
+        // The last step is 10 seconds old, and 18 calls a second have been sent.
+        const secondsOfSteps = [seconds - 40, Math.min(30, seconds - 10), Math.min(10, seconds)];
+        const calls = [...Array(27).fill(0), ...secondsOfSteps.map(it => 18 * Math.max(0, it))];
+        const chart = { start: instant(880_000), calls, errors: calls, clientErrors: calls };
+
+        const { rates } = readChart({ chart, completeSince: chart.start, lastMinute: { calls: 18 * seconds, seconds } }, { time: instant(0) });
+
+        assert.deepEqual(rates.map(Math.round), calls.map(it => it && 18), `after ${seconds} s`);
+    }
+});
+
+test('the figure above a chart states its period', () => {
+    let count = 0;
+    forEachView(view => {
+        const figure = textOf(drawServicePanel(view)).match(/Error rate \S.*\s+(.*)/);
+        assert.equal(figure?.[1] ?? 'in the last minute', 'in the last minute');
+        count += figure ? 1 : 0;
+    });
+    assert.ok(count > 0);
+});
+
+test('a member that has just deregistered its instance gets no tile, unless it keeps running', () => {
+    const tilesAfter = age => readCluster(deregister(localReport(2), age, 'ALIVE')).instances.map(it => it.label);
+
+    assert.deepEqual(tilesAfter(1000), ['shop-1', 'orders-1']);
+    assert.deepEqual(tilesAfter(90_000), ['shop-1', 'orders-1', '127.0.0.1:7948']);
+});
+
+test('an event that names a member by its address leads to its instance', () => {
+    assert.match(textOf(drawPanel(viewFor(localReport(1), { shown: '127.0.0.1:7947' }))), /orders-1 is up\./);
+});
+
+test('an instance is found by its address as people type or paste it', () => {
+    const report = localReport(2);
+    const found = query => viewFor(report, { query }).instances.map(it => it.name);
+    const addresses = ['127.0.0.1:8081', 'localhost:8081', '[::1]:8081', 'localhost:8081/orders/7', 'http://127.0.0.1:8081/', 'orders-1 host:localhost'];
+    const urls = ['HTTPS://user:secret@LocalHost:8081?a=b#c', 'http://localhost:9081/actuator/gossip', 'http://localhost:7947'];
+
+    for (const host of ['127.0.0.1', 'localhost']) {
+        report.services.orders[0].host = host;
+        [...addresses, ...urls].forEach(query => assert.deepEqual(found(query), ['orders-1'], query));
+    }
+    assert.deepEqual(found('http://orders/items'), ['orders-1', 'orders-2']);
+    assert.deepEqual(found('http://localhost:8083/'), []);
+    assert.equal(viewFor(deregister(report, 0, 'LEFT'), { query: 'http://localhost:8082/' }).former[0].name, 'orders-2');
+});
+
+test('"Try it" guesses no caller, and does not return when instances stop', () => {
+    const advice = textOf(drawTryIt(viewFor(localReport(1))));
+    assert.match(advice, /Start a second shop/);
+    assert.doesNotMatch(advice, /orders/);
+
+    assert.equal(textOf(drawTryIt(viewFor(deregister(localReport(3), 1000, 'LEFT')))), '');
 });

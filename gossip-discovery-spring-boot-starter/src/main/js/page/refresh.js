@@ -2,7 +2,7 @@
 
 import { faultsVersion } from './facts/call-graph.js';
 import { setCalls } from './facts/calls.js';
-import { readCluster, silences } from './facts/cluster.js';
+import { instanceNamed, readCluster, silences } from './facts/cluster.js';
 import { SECOND } from './facts/text.js';
 import { change, createView, draw, page } from './page.js';
 
@@ -103,7 +103,7 @@ function receive(answer) {
     /** @param {Report} [it] */
     const faultsOf = it => [faultsVersion(it?.callGraph), ...silences(it?.diagnosis).map(problem => problem.summary)].join();
     const hasOtherFaults = faultsOf(report) !== faultsOf(page.report);
-    const cluster = answer.members || hasOtherFaults || page.cluster?.hasNewcomers ? readCluster(report) : page.cluster;
+    const cluster = answer.members || hasOtherFaults || page.cluster?.isProvisional ? readCluster(report) : page.cluster;
     if (cluster) {
         setCalls(cluster, report);
     }
@@ -118,10 +118,8 @@ export async function refreshExplanation() {
     if (!shown || isFresh) {
         return;
     }
-    const instance = cluster?.instances.find(it => it.name === shown);
-    const address = instance?.ended
-        ? instance.id // another process has its address
-        : (instance?.node ?? cluster?.members.find(it => it.name === shown)?.address);
+    const instance = cluster && instanceNamed(cluster, shown);
+    const address = instance?.ended ? instance.id : instance?.node; // another process may have the address of one that has ended
     const request = { isFor: shown, askedAt: performance.now(), version: report?.version };
     // Record the request now, so that it is not sent again while the response is pending.
     page.explanation = { ...request, answer: last?.answer };

@@ -34,7 +34,6 @@ export interface Instance extends Omit<json.InstanceDescriptor, 'since' | 'state
     calls?: json.FiguresDescriptor; // if this application calls its service
     faults: ReportedFault[]; // what its callers in the whole cluster report
     problem?: json.Problem; // if callers get no answer from it, or from any instance of its service
-    text?: string; // what the search looks at
 }
 
 export interface ReportedFault extends json.FaultyInstance {
@@ -58,7 +57,7 @@ export interface Cluster {
     members: Member[];
     live: Member[];
     others: Member[]; // the live members but this node
-    hasNewcomers: boolean;
+    isProvisional: boolean; // whether a member without services may be starting or stopping
     isMixed: boolean; // whether some members lack the module for calls
     partlyCounted: Set<string>; // the services, in lower case, whose requests may pass only members without the module
     instances: Instance[];
@@ -130,7 +129,6 @@ export interface Line {
     text: string;
     color?: string;
     at?: number;
-    after?: number; // time since the first step
     topic?: string; // lines with the same topic repeat each other, even if their figures differ
     isVerdict?: boolean; // whether the member changes its status here
 }

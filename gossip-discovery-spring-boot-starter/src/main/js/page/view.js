@@ -1,14 +1,13 @@
 /* Computes what the sections draw. It needs neither a browser nor a clock. */
 
-import { searchAbsent } from './facts/absent.js';
 import { listEntries } from './facts/history.js';
 import { findRollouts } from './facts/rollouts.js';
-import { problemsOf, search, searchEvents } from './facts/search.js';
+import { problemsOf, search, searchAbsent, searchEvents, wordsOf } from './facts/search.js';
 import { SECOND } from './facts/text.js';
 import { memoize } from './lib/draw.js';
 import { layoutFor } from './sections/services.js';
 
-/** @import { AbsentService, Cluster, Page, View } from './types.js' */
+/** @import { Cluster, Page, View } from './types.js' */
 
 /** An answer is stale when the next one is overdue by this time. The node may need three seconds for it. */
 const MAX_DELAY = 4 * SECOND;
@@ -16,18 +15,15 @@ const MAX_DELAY = 4 * SECOND;
 /** If a request has failed since, it is stale after this time. A single failure is no reason for an alarm. */
 const MAX_DELAY_AFTER_FAILURE = 2 * SECOND;
 
-/** @type {(cluster: Cluster, query: string) => Pick<View, 'instances' | 'former' | 'events'>} */
+/** @type {(cluster: Cluster, query: string) => Pick<View, 'instances' | 'former' | 'events' | 'absent'>} */
 const find = memoize((cluster, query) => {
     const names = query ? [...cluster.services, ...[...cluster.instances, ...cluster.former].map(it => it.name)] : [];
     const former = query.includes('state:') ? [] : search(cluster.former, query, names); // they have no state any more
     const gone = new Set(former.map(it => it.name));
     const matching = new Set(searchEvents(cluster.events, query, names));
     const events = cluster.events.filter(it => matching.has(it) || gone.has(it.member ?? ''));
-    return { instances: search(cluster.instances, query, names), former, events };
+    return { instances: search(cluster.instances, query, names), former, events, absent: searchAbsent(cluster.absent, query, names) };
 });
-
-/** @type {(cluster: Cluster, query: string) => AbsentService[]} */
-const findAbsent = memoize((cluster, query) => searchAbsent(cluster.absent, query, cluster.services));
 
 /**
  * @param {Page} page
@@ -50,14 +46,14 @@ export function viewOf(page, age) {
         return undefined;
     }
     const now = Date.parse(report.time) + (isStale(page, age) ? 0 : age);
-    const { instances, former, events } = find(cluster, query);
-    const absent = findAbsent(cluster, query);
+    const found = find(cluster, query);
+    const { instances, absent } = found;
     const rollouts = findRollouts(cluster, instances.map(it => it.service), now);
-    const names = [...instances.flatMap(it => [it.service, it.node]), ...absent.map(it => it.name)];
-    // A service that never had an instance appears only in the diagnosis.
-    names.push(...query.split(/\s+/).filter(Boolean));
+    // A service that never had an instance appears only in the diagnosis, so the words count as names too.
+    const names = [...instances.flatMap(it => [it.service, it.node]), ...absent.map(it => it.name), ...wordsOf(query)];
     return {
         ...page,
+        ...found,
         report,
         cluster,
         // The panel of a service shows its calls, so it exists only with the module for calls.
@@ -66,12 +62,8 @@ export function viewOf(page, age) {
         age,
         isStale: isStale(page, age),
         now,
-        instances,
-        former,
-        absent,
-        events,
         problems: query ? problemsOf(report.diagnosis, names) : report.diagnosis,
         rollouts,
-        entries: listEntries(cluster, query ? { instances, absent, events } : undefined, rollouts, report.diagnosis, now),
+        entries: listEntries(cluster, query ? found : undefined, rollouts, report.diagnosis, now),
     };
 }

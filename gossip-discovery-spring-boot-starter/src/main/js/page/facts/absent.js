@@ -55,18 +55,3 @@ export function absentReason({ ended: [last], similar, failingSince }) {
     }
     return `Its last instance, ${last.name}, ${endText(last)}. ${calls}`.trim();
 }
-
-/**
- * Returns the services whose names match all words of the query.
- *
- * @param {AbsentService[]} services
- * @param {string} query
- * @param {string[]} names of all services. A word that is one of them matches only that service
- */
-export function searchAbsent(services, query, names) {
-    const words = query.toLowerCase().split(/\s+/).filter(Boolean);
-    const exact = new Set(names.map(name => name.toLowerCase()));
-    return services.filter(({ name }) =>
-        words.every(word => (exact.has(word) ? name.toLowerCase() === word : name.toLowerCase().includes(word))),
-    );
-}

@@ -1,6 +1,7 @@
 /* Describes who is affected by the state of an instance, and where to look. *Stars* mark bold text. */
 
-import { callable, hostOf } from './cluster.js';
+import { addressOf, callable, hostOf } from './cluster.js';
+import { isSilent } from './states.js';
 import { allOf, clockWithSeconds, countOf, form, listOf, numberWord } from './text.js';
 
 /** @import { CallDescriptor, SelfDescriptor } from '../endpoint.js' */
@@ -57,14 +58,8 @@ export function whoIsAffected(it, cluster, calls) {
  * @returns {Hint[]}
  */
 export function whereToLook(it, { cluster, report }, steps) {
-    if (it.member.evidence === 'NO_REPLY' && steps.findLast(step => step.kind === 'NO_REPLY')?.tcp === 'REFUSED') {
-        return [{ isCause: true, text: `*The log of ${it.label}*. Its process has ended, or a firewall rejects this node.` }];
-    }
-    const cause = { isCause: true, text: placeToLook(it, cluster) };
-    if (!['DEAD', 'SUSPECT', 'FROZEN', 'UNREACHABLE', 'REFUSING_CONNECTIONS'].includes(it.state)) {
-        return [cause];
-    }
-    return [cause, lookAtZone(it, cluster), lookAtThisNode(report.self, steps)].filter(hint => hint !== undefined);
+    const evidence = isSilent(it) ? [lookAtZone(it, cluster), lookAtThisNode(report.self, steps)] : [];
+    return [{ isCause: true, text: placeToLook(it, cluster) }, ...evidence].filter(hint => hint !== undefined);
 }
 
 /**
@@ -103,7 +98,8 @@ function placeToLook(it, cluster) {
  */
 function placeOfNoReply({ label, node, member }, cluster) {
     if (member.evidence === 'CONNECTION_REFUSED') {
-        return `*The log of ${label}* and the system log of its machine.`;
+        const isAlone = cluster.others.every(other => other.status !== 'ALIVE');
+        return `*The log of ${label}* and the system log of its machine.${isAlone ? ' If it still runs, a firewall rejects this node.' : ''}`;
     }
     if (member.evidence === 'FROZEN') {
         return `*The process of ${label}*. It accepts connections but does not reply.`;
@@ -163,11 +159,18 @@ export function pageOf(it) {
  * @param {Instance} it
  * @param {string} id of an endpoint of Actuator
  */
-function endpointOf({ host: ownHost, secure, metadata }, id) {
-    const host = metadata['management.address'] ?? ownHost;
-    const { 'management.port': port, 'management.context-path': path = '', 'management.scheme': scheme } = metadata;
-    const protocol = (scheme ? scheme === 'https' : secure) ? 'https' : 'http'; // any member can choose this metadata
-    const mapped = metadata[id === 'health' ? 'health.path' : `management.path-mapping.${id}`] ?? id;
-    const url = `${protocol}://${host.includes(':') ? `[${host}]` : host}:${port}${path}/${mapped}`;
-    return Number(port) > 0 ? url : undefined;
+function endpointOf(it, id) {
+    const { 'management.context-path': path = '', 'management.scheme': scheme } = it.metadata;
+    const protocol = (scheme ? scheme === 'https' : it.secure) ? 'https' : 'http'; // any member can choose this metadata
+    const mapped = it.metadata[id === 'health' ? 'health.path' : `management.path-mapping.${id}`] ?? id;
+    return managementAddressOf(it) && `${protocol}://${managementAddressOf(it)}${path}/${mapped}`;
+}
+
+/**
+ * Returns the host and port of an instance's Actuator, if it registers them.
+ *
+ * @param {Instance} it
+ */
+export function managementAddressOf({ host, metadata: { 'management.address': address = host, 'management.port': port } }) {
+    return Number(port) > 0 ? addressOf(address, port) : undefined;
 }

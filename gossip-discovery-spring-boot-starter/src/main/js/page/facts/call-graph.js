@@ -1,6 +1,6 @@
 /* Who calls whom in the whole cluster. The node has merged the figures. */
 
-import { clock, countOf, duration, exactDuration, HOUR, listOf, SECOND } from './text.js';
+import { countOf, duration, exactDuration, listOf, SECOND } from './text.js';
 
 /** @import { CallGraph, Edge, Gap, Metrics, Problem } from '../endpoint.js' */
 /** @import { Cluster, Instance, Report, ReportedFault } from '../types.js' */
@@ -208,17 +208,6 @@ export function shareText(part, calls) {
  */
 export function percentage(fraction) {
     return `${fraction > 0 && fraction < 0.01 ? '<1' : Math.round(fraction * 100)} %`;
-}
-
-/**
- * Returns the time from which the calls are known, such as "09:12" or "3 days ago".
- *
- * @param {CallGraph} graph
- * @param {number} now
- */
-export function knownSince({ since }, now) {
-    const age = now - Date.parse(since);
-    return age < 12 * HOUR ? clock(Date.parse(since)) : `${duration(age)} ago`;
 }
 
 /**

@@ -2,13 +2,16 @@
 
 import { setFaults } from './call-graph.js';
 import { STATES } from './states.js';
-import { SECOND, toTime } from './text.js';
+import { MINUTE, SECOND, toTime } from './text.js';
 
 /** @import { InstanceDescriptor, MemberDescriptor, Problem, TerminationDescriptor } from '../endpoint.js' */
 /** @import { Cluster, Instance, Member, Report, Row, ShownState } from '../types.js' */
 
 /** The services of a new member may not have arrived yet. If none arrive within this time, it has none. */
 const TIME_TO_ANNOUNCE = 10 * SECOND;
+
+/** A member that stops deregisters its services first. If it is still there after this time, it goes on without them. */
+const TIME_TO_LEAVE = MINUTE;
 
 /** The name of the optional module for calls. A member that has the module has a label of this name. */
 export const CALLS_MODULE = 'gossip-discovery-calls';
@@ -33,9 +36,9 @@ export function readCluster(report) {
     const self = /** @type {Member} */ (byAddress.get(report.self.address));
     const live = members.filter(member => member.status !== 'DEAD');
     const withoutServices = live.filter(member => !member.services.length);
-    const callers = withoutServices.filter(
-        member => Date.parse(report.time) - member.started > TIME_TO_ANNOUNCE,
-    );
+    const now = Date.parse(report.time);
+    const stopping = new Set(report.ended.filter(it => now - Date.parse(it.at) < TIME_TO_LEAVE).map(it => `${it.node} ${Date.parse(it.started)}`));
+    const callers = withoutServices.filter(it => now - it.started > TIME_TO_ANNOUNCE && !stopping.has(`${it.address} ${it.started}`));
     const instances = [
         ...Object.entries(report.services).flatMap(([service, list]) =>
             list.map(it => readInstance(service, it, memberOf(service, it))),
@@ -59,8 +62,8 @@ export function readCluster(report) {
         self,
         members,
         live,
-        // New members may still register services, so the report must be evaluated again later.
-        hasNewcomers: callers.length < withoutServices.length,
+        // Time alone can turn a member without services into a caller, so the report must be evaluated again later.
+        isProvisional: callers.length < withoutServices.length,
         isMixed,
         partlyCounted: new Set(partlyCounted.map(name => name.toLowerCase())),
         others: live.filter(member => member !== self),
@@ -174,7 +177,7 @@ function readInstance(service, it, member) {
         member,
         name: nameOf(service, it),
         key: `${service}/${it.id}/${it.node}`, // unique in the cluster
-        endpoint: `${it.host.includes(':') ? `[${it.host}]` : it.host}:${it.port}`,
+        endpoint: addressOf(it.host, it.port),
         zone: member.labels.zone ?? it.metadata.zone ?? '',
         region: member.labels.region ?? it.metadata.region ?? '',
         started: member.started,
@@ -200,6 +203,9 @@ function callerAsInstance(member) {
     const instance = readInstance('', { ...nothingToCall, id: name, host: hostOf(address), node: address, state }, member);
     return { ...instance, since };
 }
+
+/** @type {(host: string, port: number | string) => string} */
+export const addressOf = (host, port) => `${host.includes(':') ? `[${host}]` : host}:${port}`;
 
 /**
  * Returns the IP address without port and brackets.
@@ -251,6 +257,17 @@ export function byService(instances) {
  */
 export function callable(instances) {
     return instances.filter(it => it.callable);
+}
+
+/**
+ * Returns the instance that a link names. A member has the name of its first instance, and may run others. Until it has
+ * registered one, its events name it by its address.
+ *
+ * @param {Cluster} cluster
+ * @param {string} name
+ */
+export function instanceNamed({ instances }, name) {
+    return instances.find(it => it.name === name) ?? instances.find(it => [it.member.name, it.node].includes(name));
 }
 
 /**

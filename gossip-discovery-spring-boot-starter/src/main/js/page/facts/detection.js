@@ -1,6 +1,7 @@
 /* Describes step by step how a failure was detected. *Stars* mark bold text. */
 
 import { labelOf } from './cluster.js';
+import { isSilent } from './states.js';
 import { allOf, capitalize, countOf, exactDuration, form, listOf } from './text.js';
 
 /** @import { ExplanationDescriptor, FailureEvidence } from '../endpoint.js' */
@@ -32,7 +33,7 @@ export function findPhases(it, steps, now) {
     const probe = steps.find(step => step.kind === 'NO_REPLY');
     const suspected = steps.find(step => step.kind === 'SUSPECTED');
     const died = steps.findLast(step => step.kind === 'DECLARED_DEAD');
-    if (!suspected || !['DEAD', 'SUSPECT', 'FROZEN', 'UNREACHABLE', 'REFUSING_CONNECTIONS'].includes(it.state)) {
+    if (!suspected || !isSilent(it)) {
         return [];
     }
     const phases = [{ name: 'suspect', color: 'caution', millis: (died?.at ?? now) - suspected.at }];
@@ -46,7 +47,7 @@ export function findPhases(it, steps, now) {
 }
 
 /**
- * Returns lines with a text, a color for the important ones, and the time `after` the first one.
+ * Returns lines in the order of their times, with a color for the important ones.
  *
  * @param {Step[]} steps
  * @param {View} view
@@ -54,23 +55,20 @@ export function findPhases(it, steps, now) {
  * @returns {Line[]}
  */
 export function describeDetection(steps, { cluster, report }, { lastReply, confirmations } = {}) {
-    if (!steps.length) {
-        return [];
-    }
-    const [first] = steps;
-    const start = first.at - (first.kind === 'NO_REPLY' ? first.millis : 0);
     const suspected = steps.find(step => step.kind === 'SUSPECTED');
     const self = report.self.name;
     /** @param {string[]} list */
     const names = list => listOf(list.map(name => (name === self ? '*this node*' : `*${labelOf(cluster, name)}*`)));
-    const lines = foldRepeats(mergeReports(steps, self).flatMap(step => describeStep(step, self, suspected, names)));
-    if (lastReply && Date.parse(lastReply) < start) {
+    const described = mergeReports(steps, self).flatMap(step => describeStep(step, self, suspected, names));
+    // A probe is recorded when it ends, but told from its start.
+    const lines = foldRepeats(described.sort((a, b) => Number(a.at) - Number(b.at)));
+    if (lastReply && Date.parse(lastReply) < Number(lines[0]?.at)) {
         lines.unshift({ at: Date.parse(lastReply), text: 'Last reply to this node.' });
     }
     if (steps.at(-1)?.kind === 'DECLARED_DEAD' && confirmations && cluster.others.length) {
         lines.push({ text: confirmationText(confirmations, cluster.others.length) });
     }
-    return lines.map(line => ({ ...line, after: line.at === undefined ? undefined : line.at - start }));
+    return lines;
 }
 
 /**
@@ -156,7 +154,7 @@ function describeStep(step, self, suspected, names) {
         case 'REFUTED':
             return [{ at, color: 'well', text: '*Alive.* It refuted this.' }];
         default:
-            return [{ at, text: `${step.text[0].toUpperCase()}${step.text.slice(1)}.` }];
+            return [{ at, text: `${capitalize(step.text)}.` }];
     }
 }
 
@@ -164,8 +162,9 @@ function describeStep(step, self, suspected, names) {
  * @param {Step} step
  * @param {NameList} names
  */
-function describeProbe({ at, millis, attempts, helpers = [], tcp }, names) {
-    const times = attempts === 1 ? 'once' : `${attempts} times`;
+function describeProbe({ at, millis, attempts = 0, helpers = [], tcp }, names) {
+    // A refused connection can end a probe before its first regular attempt.
+    const times = attempts > 1 ? `${attempts} times` : 'once';
     const connection = tcp && {
         REFUSED: 'Its machine refused a TCP connection.',
         ACCEPTED: 'It accepted a TCP connection but did not reply.',

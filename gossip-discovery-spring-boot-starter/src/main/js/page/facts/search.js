@@ -1,62 +1,73 @@
-/* The search field: words, and facts such as zone:b, version:2.3 or state:dead. */
+/* The search field: words, addresses, and facts such as zone:b, version:2.3 or state:dead. */
 
+import { managementAddressOf } from './advice.js';
 import { stateFact } from './states.js';
 
 /** @import { Problem } from '../endpoint.js' */
-/** @import { ClusterEvent, Instance } from '../types.js' */
+/** @import { AbsentService, ClusterEvent, Instance } from '../types.js' */
 
 /**
- * Returns the instances that match all words of the query.
+ * Returns the words of a query in lower case. A URL stands for its host and port.
  *
- * @param {Instance[]} instances
+ * @param {string} query
+ */
+export function wordsOf(query) {
+    const url = /^(?:[a-z]+:\/\/(?:[^/]*@)?|(?=[^/]+:\d+\/))([^/?#]*).*/;
+    return query.toLowerCase().split(/\s+/).map(word => withLoopback(word.replace(url, '$1'))).filter(Boolean);
+}
+
+/**
+ * Gives the local machine one spelling, because people type "localhost" and instances register an IP address.
+ *
+ * @param {string} address
+ */
+function withLoopback(address) {
+    return address.replace(/^(host:)?(?:localhost|\[::1\])(?=(:\d*)?$)/, (_, fact = '') => `${fact}127.0.0.1`);
+}
+
+/**
+ * Returns the instances, the events or the absent services that match all words of the query.
+ *
+ * @template T
+ * @param {T[]} items
  * @param {string} query
  * @param {string[]} names of all services and instances. A word that is one of them matches only that one
+ * @param {(item: T) => (string | undefined)[]} textsOf returns the service, the name, and what else a word may be part of
+ * @param {(item: T, name: string) => string | undefined} [factOf] returns the value of a fact such as zone
  */
-export function search(instances, query, names) {
-    const words = query.toLowerCase().split(/\s+/).filter(Boolean);
-    if (!words.length) {
-        return instances;
-    }
+function filter(items, query, names, textsOf, factOf) {
     const exact = new Set(names.map(name => name.toLowerCase()));
-    return instances.filter(it => words.every(word => matches(it, word, exact)));
-}
-
-/**
- * Returns the events whose member matches all words of the query. They are all that is left of one without instances.
- *
- * @param {ClusterEvent[]} events
- * @param {string} query
- * @param {string[]} names of all services and instances. A word that is one of them matches only that one
- */
-export function searchEvents(events, query, names) {
-    const words = query.toLowerCase().split(/\s+/).filter(Boolean);
-    const services = new Set(names.map(name => name.toLowerCase()));
-    return events.filter(({ member, service = '', address, version = '' }) => {
-        const text = [service, member, address, version].join(' ').toLowerCase();
-        /** @param {string} word */
-        const isMatch = word => {
-            if (services.has(word)) {
-                return service.toLowerCase() === word || member?.toLowerCase() === word;
+    return wordsOf(query).reduce((found, word) => {
+        const [, name, value] = word.match(/^([a-z][\w.-]*):(.+)$/) ?? [];
+        return found.filter(item => {
+            const texts = textsOf(item).map(text => text?.toLowerCase() ?? '');
+            const fact = name && factOf?.(item, name)?.toLowerCase();
+            if (exact.has(word)) {
+                return texts.slice(0, 2).includes(word);
             }
-            return word.startsWith('version:') ? `version:${version.toLowerCase()}`.startsWith(word) : text.includes(word);
-        };
-        return member && words.every(isMatch);
-    });
+            const spellings = (fact === undefined ? texts : [fact]).flatMap(text => [text, withLoopback(text)]);
+            return spellings.some(text => (fact === undefined ? text.includes(word) : text.startsWith(value)));
+        });
+    }, items);
 }
 
+/** @type {(instances: Instance[], query: string, names: string[]) => Instance[]} */
+export const search = (instances, query, names) =>
+    filter(instances, query, names, it => [it.service, it.name, it.endpoint, it.node, it.version, managementAddressOf(it)], instanceFact);
+
 /**
- * @param {Instance} instance
- * @param {string} word
- * @param {Set<string>} exact
+ * Finds events by their members. They are all that is left of a member without instances.
+ *
+ * @type {(events: ClusterEvent[], query: string, names: string[]) => ClusterEvent[]}
  */
-function matches(instance, word, exact) {
-    if (exact.has(word)) {
-        return instance.service.toLowerCase() === word || instance.name.toLowerCase() === word;
-    }
-    const [, name, value] = word.match(/^([a-z][\w.-]*):(.+)$/) ?? [];
-    const fact = name && factOf(instance, name);
-    return fact === undefined ? searchText(instance).includes(word) : fact.toLowerCase().startsWith(value);
-}
+export const searchEvents = (events, query, names) =>
+    filter(events.filter(it => it.member), query, names, it => [it.service, it.member, it.address, it.version], eventFact);
+
+/** @type {(services: AbsentService[], query: string, names: string[]) => AbsentService[]} */
+export const searchAbsent = (services, query, names) => filter(services, query, names, it => [it.name]);
+
+/** @type {(event: ClusterEvent, name: string) => string | undefined} */
+const eventFact = (event, name) => (name === 'version' ? event.version : undefined);
 
 /**
  * Returns the value of the instance attribute that a search term such as zone:b refers to, or undefined.
@@ -65,7 +76,7 @@ function matches(instance, word, exact) {
  * @param {string} name
  * @returns {string | undefined}
  */
-function factOf(instance, name) {
+function instanceFact(instance, name) {
     switch (name) {
         case 'state':
             return stateFact(instance.state).split(':')[1];
@@ -77,14 +88,6 @@ function factOf(instance, name) {
         default:
             return [instance.metadata, instance.member.labels].find(it => Object.hasOwn(it, name))?.[name];
     }
-}
-
-/** @param {Instance} instance */
-function searchText(instance) {
-    instance.text ??= [instance.service, instance.name, instance.endpoint, instance.node, instance.version]
-        .join(' ')
-        .toLowerCase();
-    return instance.text;
 }
 
 /**

@@ -34,6 +34,15 @@ export const STATES = {
 export const RECENT_DEATH = 15 * MINUTE;
 
 /**
+ * Returns whether the member of an instance does not reply, or is dead.
+ *
+ * @param {Instance} instance
+ */
+export function isSilent({ state }) {
+    return STATES[state].isNotReplying || state === 'DEAD';
+}
+
+/**
  * Returns the search term that finds instances in a state, such as "state:out-of-service".
  *
  * @param {ShownState} state

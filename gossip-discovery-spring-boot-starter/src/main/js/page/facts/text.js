@@ -35,6 +35,16 @@ export function clockWithSeconds(time) {
     return `${clock(time)}:${twoDigits(new Date(time).getSeconds())}`;
 }
 
+/**
+ * Returns a time of the last hours in the given format, and an earlier one as "3 days ago".
+ *
+ * @param {number} time
+ * @param {number} now
+ */
+export function pastTime(time, now, format = clock) {
+    return now - time < 12 * HOUR ? format(time) : `${duration(now - time)} ago`;
+}
+
 /** @param {number} number */
 function twoDigits(number) {
     return String(number).padStart(2, '0');

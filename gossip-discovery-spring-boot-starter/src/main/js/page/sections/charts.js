@@ -64,6 +64,7 @@ export function drawCharts(view, graph, instances) {
         return !isPartial && html`<p class="soft note">No requests to it have been measured.</p>`;
     }
     const { calls, seconds, errors, clientErrors, waiting, p50Millis, p95Millis, p99Millis } = it.lastMinute;
+    const period = `in the last ${seconds < 60 ? `${seconds} s` : 'minute'}`;
     const isServed = it.source === 'INSTANCES';
     const chart = readChart(it, graph);
     const { start, rates, failed, incomplete } = chart;
@@ -76,7 +77,7 @@ export function drawCharts(view, graph, instances) {
         const top = Math.max(least, ...values);
         return html`
             <figure>
-                <figcaption>${name} <b>${value}</b> <small>${top > 0 && `0 to ${format(top)}`}</small></figcaption>
+                <figcaption>${name} <b>${value}</b> <span class="soft">${value && period}</span> <small>${top > 0 && `0 to ${format(top)}`}</small></figcaption>
                 <div>
                     ${drawBars(values, top, incomplete, values === failed ? failed : [])}
                     ${marks.map(({ at }) => html`<i style=${place(at)}></i>`)}
@@ -125,18 +126,26 @@ function listMarks({ cluster, service, now }, instances) {
  * @param {ServiceMetrics} service
  * @param {CallGraph} graph
  */
-function readChart({ chart, completeSince }, { time }) {
+export function readChart({ chart, completeSince, lastMinute }, graph) {
     const { calls } = chart;
     const start = Date.parse(chart.start);
     const last = calls.length - 1;
-    // The last step may have only just begun, so its rate includes the step before it.
-    const latest = (calls[last - 1] + calls[last]) / (Date.parse(time) - start - (last - 1) * STEP);
+    const now = Date.parse(graph.time);
+    const firstCall = lastMinute.seconds < 60 ? now - lastMinute.seconds * SECOND : -Infinity;
+    /** @type {(count: number, i: number) => number} */
+    const rateOf = (count, i) => {
+        // The last step may have only just begun, so its rate includes the step before it.
+        const from = start + Math.min(i, last - 1) * STEP;
+        const perMilli = i < last ? count / STEP : (calls[last - 1] + count) / (now - from);
+        // The time before the first call is no part of a rate.
+        return count && (from < firstCall ? lastMinute.calls / lastMinute.seconds : perMilli * SECOND);
+    };
     const early = Math.max(0, Math.ceil((Date.parse(completeSince) - start) / STEP));
     /** @param {number[]} counts */
     const shares = counts => counts.map((count, i) => count && count / calls[i]);
     return {
         start,
-        rates: calls.map((count, i) => (i < last ? count / STEP : count && latest) * SECOND),
+        rates: calls.map(rateOf),
         failed: shares(chart.errors),
         clientErrors: shares(chart.clientErrors),
         incomplete: early < last ? early : calls.length,

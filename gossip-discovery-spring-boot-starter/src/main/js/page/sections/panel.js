@@ -3,10 +3,11 @@
 import { endText } from '../facts/absent.js';
 import { pageOf, whereToLook, whoIsAffected } from '../facts/advice.js';
 import { servedText } from '../facts/calls.js';
+import { instanceNamed } from '../facts/cluster.js';
 import { describeDetection, findPhases, sinceLastRecovery } from '../facts/detection.js';
 import { causeOfDeath, eventText } from '../facts/events.js';
-import { complementOf, reasonText, shapeOf, STATES, stateText } from '../facts/states.js';
-import { clockWithSeconds, duration, exactDuration, SECOND } from '../facts/text.js';
+import { complementOf, isSilent, reasonText, shapeOf, STATES, stateText } from '../facts/states.js';
+import { clockWithSeconds, duration, exactDuration, pastTime, SECOND } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 
 /** @import { Cluster, Hint, Instance, Line, Panel, Phase, Step, View } from '../types.js' */
@@ -33,7 +34,7 @@ export function drawPanel(view) {
                 ${steps.length > 0 && html`
                     <h3>${it && STATES[it.state].isUp ? 'What happened before' : 'How it was detected'}</h3>
                     ${phases.length > 0 && drawPhases(phases)}
-                    ${drawSteps(steps)}`}
+                    ${drawSteps(steps, view.now)}`}
                 <p class="actions">
                     ${it?.service && view.cluster.self.hasCalls && html`<button class="link" data-service=${it.service}>Callers of ${it.service}</button>`}
                     <button class="link" data-copy="text">Copy as text</button>
@@ -55,9 +56,7 @@ export function drawPanel(view) {
  */
 function explain(view) {
     const { cluster, shown, now } = view;
-    // A member has the name of its first instance, and may run others.
-    const it = cluster.instances.find(other => other.name === shown)
-        ?? cluster.instances.find(other => other.member.name === shown);
+    const it = instanceNamed(cluster, shown);
     if (!it) {
         return explainFormerMember(shown, cluster, now);
     }
@@ -67,11 +66,10 @@ function explain(view) {
         .map(step => ({ ...step, at: Date.parse(step.at), millis: step.millis ?? 0, by: step.by ?? [] }));
     const steps = STATES[it.state].isUp ? all : sinceLastRecovery(all);
     const lines = describeDetection(steps, view, explanation);
-    const isSilent = STATES[it.state].isNotReplying || it.state === 'DEAD';
     return {
         it,
         ...headline(it, steps, view),
-        verdict: (isSilent && lines.findLast(line => line.isVerdict)?.text) || '',
+        verdict: (isSilent(it) && lines.findLast(line => line.isVerdict)?.text) || '',
         // These two are about the present, which a stale page does not know.
         affected: view.isStale ? '' : whoIsAffected(it, cluster, explanation?.calls),
         hints: it.state === 'UP' || view.isStale ? [] : whereToLook(it, view, steps),
@@ -169,21 +167,26 @@ function drawPhases(phases) {
         </ol>`;
 }
 
-/** @param {Line[]} steps */
-function drawSteps(steps) {
+/**
+ * @param {Line[]} steps
+ * @param {number} now
+ */
+function drawSteps(steps, now) {
     return html`
         <ol class="steps">
-            ${steps.map(({ after, text, color }) => html`
-                <li class=${color}><span class="after">${stepTime(after)}</span><span>${drawText(text)}</span></li>`)}
+            ${steps.map(({ at, text, color }) => html`
+                <li class=${color}><time>${stepTime(at, now)}</time><span>${drawText(text)}</span></li>`)}
         </ol>`;
 }
 
-/** @param {number | undefined} millis */
-function stepTime(millis) {
-    if (millis === undefined) {
-        return '';
-    }
-    return millis < 0 ? `−${duration(-millis)}` : exactDuration(millis);
+/**
+ * Returns a time such as "03:12:09.4", because a detection may take less than a second.
+ *
+ * @param {number | undefined} at
+ * @param {number} now
+ */
+function stepTime(at, now) {
+    return at ? pastTime(at, now, time => `${clockWithSeconds(time)}.${Math.floor((time % SECOND) / 100)}`) : '';
 }
 
 /**
@@ -214,7 +217,7 @@ export function explanationAsText(view) {
         verdict,
         affected,
         ...hints.filter(hint => hint.isCause).map(({ text }) => `Check: ${text}`),
-        ...steps.map(({ after, text }) => `${stepTime(after).padStart(8)}  ${text}`),
+        ...steps.map(({ at, text }) => `${stepTime(at, view.now).padStart(10)}  ${text}`),
         facts.slice(0, 3).map(([name, value]) => `${name} ${value}`).join(', '),
     ];
     return [...lines.filter(Boolean).map(line => line.replaceAll('*', '')), location.href].join('\n');

@@ -4,7 +4,7 @@ import { absentState, endText } from '../facts/absent.js';
 import { measuredText } from '../facts/call-graph.js';
 import { byService, callable, labelOf } from '../facts/cluster.js';
 import { eventText } from '../facts/events.js';
-import { search, similarService } from '../facts/search.js';
+import { search, similarService, wordsOf } from '../facts/search.js';
 import { STATES, stateText } from '../facts/states.js';
 import { allOf, capitalize, clock, clockWithSeconds, countOf, duration, form, listOf, SECOND } from '../facts/text.js';
 import { html } from '../lib/draw.js';
@@ -148,10 +148,8 @@ function nothingFound({ cluster, query, former, events }) {
         return { fact: 'No running instance matches.', effect: `At ${clock(last.at)}, ${last.member} ${eventText([last], cluster)}.` };
     }
     const names = cluster.services.map(name => name.toLowerCase());
-    const word = query
-        .split(/\s+/)
-        .find(it => it && !it.includes(':') && !names.includes(it.toLowerCase()) && !search(cluster.instances, it, []).length);
-    const similar = word && similarService(cluster.services, word.toLowerCase());
+    const word = wordsOf(query).find(it => !it.includes(':') && !names.includes(it) && !search(cluster.instances, it, []).length);
+    const similar = word && similarService(cluster.services, word);
     return {
         fact: 'No instance matches.',
         effect: similar && html`Did you mean <button class="link" data-query=${similar}>${similar}</button>?`,

@@ -1,10 +1,10 @@
 /* The panel of a service: its charts, its callers on the left, and the services that it calls on the right. */
 
-import { colorOf, edgeFigures, faultsText, gapsText, isSameName, knownSince, sampleText } from '../facts/call-graph.js';
+import { colorOf, edgeFigures, faultsText, gapsText, isSameName, sampleText } from '../facts/call-graph.js';
 import { CALLS_MODULE } from '../facts/cluster.js';
 import { problemsOf } from '../facts/search.js';
 import { shapeOf } from '../facts/states.js';
-import { countOf } from '../facts/text.js';
+import { countOf, pastTime } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 import { drawCharts, drawSeverity } from './charts.js';
 import { MAX_LINES } from './not-called.js';
@@ -63,7 +63,7 @@ function drawPicture(view, graph, instances) {
     // An application with several services calls under the name of its first one.
     const applications = [service, ...new Set(instances.flatMap(it => it.member.services.slice(0, 1)))];
     const callees = edges.filter(it => applications.some(name => isSameName(it.caller, name)));
-    const since = knownSince(graph, now);
+    const since = pastTime(Date.parse(graph.since), now);
     const running = instances.filter(it => it.state !== 'DEAD').length;
     const noCallers = `No caller with ${cluster.isMixed ? CALLS_MODULE : 'the starter'} since ${since}.`;
     const noCallees = instances.some(it => it.state !== 'DEAD' && !it.isCounted)

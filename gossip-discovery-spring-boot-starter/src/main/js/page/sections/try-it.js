@@ -25,7 +25,8 @@ export function canTry({ cluster, query, rollouts, now }) {
         !cluster.absent.length &&
         !rollouts.length &&
         instances.every(it => it.service === self.services[0] || STATES[it.state].isUp || it.state === 'STARTING');
-    const hasTried = byService(instances).some(([name, all]) => name !== self.services[0] && all.length > 2);
+    const everRun = byService([...instances, ...cluster.former]);
+    const hasTried = everRun.some(([name, all]) => name !== self.services[0] && new Set(all.map(it => it.key)).size > 2);
     return !hasTried && cluster.isOnOneMachine && isSmall && isNew && isCalm && !query && self.services.length > 0;
 }
 
@@ -56,7 +57,6 @@ function listSteps(cluster) {
     const [service] = cluster.self.services;
     const all = cluster.instances.filter(it => it.service === service);
     const port = all.findLast(it => it.member !== cluster.self)?.port ?? freePort(cluster);
-    const callers = byService(cluster.instances).map(([name]) => name).filter(name => name !== service);
     return [
         {
             title: `Start a second ${service}`,
@@ -67,9 +67,7 @@ function listSteps(cluster) {
         {
             title: 'Call both by one name',
             code: `restTemplate.getForObject(\n  "http://${service}/", String.class)`,
-            text: html`
-                From ${callers.length ? callers.join(' or ') : 'another application'}, with a load-balanced${' '}
-                <code>RestTemplate</code>. The two get the calls by round robin.`,
+            text: html`From another application, with a load-balanced <code>RestTemplate</code>. The two get the calls by round robin.`,
         },
         {
             title: 'Kill one, and go on calling',
