@@ -2,7 +2,7 @@
 
 import { addressOf, callable, hostOf } from './cluster.js';
 import { isSilent } from './states.js';
-import { allOf, clockWithSeconds, countOf, form, listOf, numberWord } from './text.js';
+import { allOf, clockWithSeconds, countOf, form, listOf } from './text.js';
 
 /** @import { CallDescriptor, SelfDescriptor } from '../endpoint.js' */
 /** @import { Cluster, Hint, Instance, Step, View } from '../types.js' */
@@ -38,12 +38,8 @@ export function whoIsAffected(it, cluster, calls) {
         texts.push(`Calls go to ${callable(all).length} in other zones.`);
     }
     if (calls) {
-        const last = clockWithSeconds(Date.parse(calls.last));
-        texts.push(
-            calls.failed === 1
-                ? `One connection from this application failed, at ${last}.`
-                : `${numberWord(calls.failed)} connections from this application failed, the last at ${last}.`,
-        );
+        const when = `${form(calls.failed, 'at', 'the last at')} ${clockWithSeconds(Date.parse(calls.last))}`;
+        texts.push(`${countOf(calls.failed, 'connection')} from this application failed, ${when}.`);
     }
     return texts.join(' ');
 }

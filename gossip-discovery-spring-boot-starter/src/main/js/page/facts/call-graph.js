@@ -1,15 +1,12 @@
 /* Who calls whom in the whole cluster. The node has merged the figures. */
 
-import { countOf, duration, exactDuration, listOf, SECOND } from './text.js';
+import { countOf, duration, exactDuration, listOf, listOrCount, SECOND } from './text.js';
 
 /** @import { CallGraph, Edge, Gap, Metrics, Problem } from '../endpoint.js' */
 /** @import { Cluster, Instance, Report, ReportedFault } from '../types.js' */
 
 /** Fewer calls are given as numbers, because a percentage of them would mislead. */
 const MIN_CALLS_FOR_PERCENTAGE = 20;
-
-/** A sum over more services than this gives their number instead of their names. */
-const MAX_NAMES = 3;
 
 /** @type {Record<Gap, string>} */
 const GAPS = {
@@ -130,7 +127,7 @@ export function measuredText(graph, { isMixed }) {
     }
     const names = all.filter(it => it.lastMinute.calls).map(it => it.service);
     const count = `${graph.asked < graph.members ? 'about ' : ''}${countOf(sum('calls'), isMixed ? 'counted request' : 'request')}`;
-    const calls = `${count} to ${names.length > MAX_NAMES ? countOf(names.length, 'service') : listOf(names)}`;
+    const calls = `${count} to ${listOrCount(names, 'service')}`;
     if (!sum('errors')) {
         return `${sum('calls') === 1 ? '0' : 'None'} of ${calls} failed in the last minute.`;
     }

@@ -10,6 +10,13 @@ import { allOf, capitalize, countOf, exactDuration, form, listOf } from './text.
 /** @typedef {Step & { isFirstSuspicion: boolean }} MergedStep */
 /** @typedef {(names: string[]) => string} NameList */
 
+/** @type {Record<FailureEvidence, string>} */
+const WHAT_THEY_GOT = {
+    CONNECTION_REFUSED: 'a refused connection',
+    FROZEN: 'a connection but no reply',
+    NO_REPLY: 'no reply either',
+};
+
 /**
  * Returns the steps of the latest failure, without those of earlier ones from which the member has recovered.
  *
@@ -137,7 +144,7 @@ function describeStep(step, self, suspected, names) {
             const others = step.by.filter(name => name !== self);
             return [
                 step.isFirstSuspicion && { at, color: 'caution', isVerdict: true, text: '*Suspect.* Callers prefer other instances unless it refutes this.' },
-                others.length > 0 && { at, text: `${names(others)} got ${whatTheyGot(step.evidence)}.` },
+                others.length > 0 && { at, text: `${names(others)} got ${WHAT_THEY_GOT[step.evidence ?? 'NO_REPLY']}.` },
             ].filter(line => line !== false);
         }
         case 'DECLARED_DEAD': {
@@ -175,13 +182,4 @@ function describeProbe({ at, millis, attempts = 0, helpers = [], tcp }, names) {
         helpers.length > 0 && { at, topic: 'helpers', text: `${names(helpers)} probed it for this node. No reply.` },
         connection !== undefined && { at, text: connection },
     ].filter(line => line !== false);
-}
-
-/** @param {FailureEvidence} [evidence] */
-function whatTheyGot(evidence = 'NO_REPLY') {
-    return {
-        CONNECTION_REFUSED: 'a refused connection',
-        FROZEN: 'a connection but no reply',
-        NO_REPLY: 'no reply either',
-    }[evidence];
 }

@@ -2,7 +2,7 @@
 
 import { faultsText } from './call-graph.js';
 import { whyFewerCalls } from './calls.js';
-import { clock, clockWithSeconds, countOf, duration, listOf, MINUTE, numberWord, toTime } from './text.js';
+import { clock, clockWithSeconds, countOf, duration, form, listOf, MINUTE, toTime } from './text.js';
 
 /** @import { Instance, ShownState, State } from '../types.js' */
 
@@ -206,6 +206,6 @@ function deathText(instances, now) {
         return `Accepted connections but did not reply. Declared dead at ${times}.`;
     }
     const { reporters = 0 } = member;
-    const tried = reporters === 1 ? 'One member has tried.' : `${numberWord(reporters)} members have tried.`;
+    const tried = `${countOf(reporters, 'member')} ${form(reporters, 'has', 'have')} tried.`;
     return `No reply since ${times}.${isOne && reporters ? ` ${tried}` : ''}`;
 }

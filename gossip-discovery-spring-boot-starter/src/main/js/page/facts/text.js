@@ -78,12 +78,23 @@ export function exactDuration(millis) {
 }
 
 /**
- * Returns "a, b and c".
+ * Returns "a, b and c", or "a, b and 7 others" if there are more than `most` items.
  *
  * @param {string[]} items
  */
-export function listOf(items) {
-    return items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
+export function listOf(items, most = Infinity) {
+    const parts = items.length > most ? [...items.slice(0, most - 1), `${items.length - most + 1} others`] : items;
+    return parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
+}
+
+/**
+ * Returns up to three names, and otherwise their number, such as "4 services".
+ *
+ * @param {string[]} names
+ * @param {string} noun
+ */
+export function listOrCount(names, noun) {
+    return names.length > 3 ? countOf(names.length, noun) : listOf(names);
 }
 
 /**
@@ -115,16 +126,6 @@ export function allOf(number, noun) {
  */
 export function form(number, one, many) {
     return number === 1 ? one : many;
-}
-
-/**
- * Returns a number for the beginning of a sentence: "Four", but "24".
- *
- * @param {number} number
- */
-export function numberWord(number) {
-    const words = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine', 'Ten'];
-    return words[number] ?? number.toLocaleString('en');
 }
 
 /** @param {string} text */

@@ -18,32 +18,41 @@ export function drawPanel(view) {
         return null;
     }
     const { it, title, subtitle, verdict, affected, hints, phases, steps, facts } = explain(view);
+    const header = html`${it && drawShape(shapeOf(it))}<span class="soft">${view.shown}${it?.zone ? `, zone ${it.zone}` : ''}</span>`;
+    return drawAside(header, title, html`
+        <p class="soft">${subtitle}</p>
+        ${verdict && html`<p class="verdict">${drawText(verdict)}</p>`}
+        ${affected && html`<h3>Who is affected</h3><p>${affected}</p>`}
+        ${hints.length > 0 && drawHints(hints)}
+        ${steps.length > 0 && html`
+            <h3>${it && STATES[it.state].isUp ? 'What happened before' : 'How it was detected'}</h3>
+            ${phases.length > 0 && drawPhases(phases)}
+            ${drawSteps(steps, view.now)}`}
+        <p class="actions">
+            ${it?.service && view.cluster.self.hasCalls && html`<button class="link" data-service=${it.service}>Callers of ${it.service}</button>`}
+            <button class="link" data-copy="text">Copy as text</button>
+            <button class="link" data-copy="link">Copy link</button>
+        </p>
+        <dl class="facts">
+            ${facts.map(([name, value]) => html`
+                <div key=${name}><dt>${name}</dt><dd>${drawValue(value)}</dd></div>`)}
+        </dl>`);
+}
+
+/**
+ * Draws the frame of a panel.
+ *
+ * @param {Drawing} header
+ * @param {string} title
+ * @param {Drawing} content
+ */
+export function drawAside(header, title, content) {
     return html`
         <aside aria-labelledby="panel-title">
             <div>
-                <header>
-                    ${it && drawShape(shapeOf(it))}
-                    <span class="soft">${view.shown}${it?.zone ? `, zone ${it.zone}` : ''}</span>
-                    <button class="close" data-close><kbd>Esc</kbd> Close</button>
-                </header>
+                <header>${header}<button class="close" data-close><kbd>Esc</kbd> Close</button></header>
                 <h2 id="panel-title" tabindex="-1">${title}</h2>
-                <p class="soft">${subtitle}</p>
-                ${verdict && html`<p class="verdict">${drawText(verdict)}</p>`}
-                ${affected && html`<h3>Who is affected</h3><p>${affected}</p>`}
-                ${hints.length > 0 && drawHints(hints)}
-                ${steps.length > 0 && html`
-                    <h3>${it && STATES[it.state].isUp ? 'What happened before' : 'How it was detected'}</h3>
-                    ${phases.length > 0 && drawPhases(phases)}
-                    ${drawSteps(steps, view.now)}`}
-                <p class="actions">
-                    ${it?.service && view.cluster.self.hasCalls && html`<button class="link" data-service=${it.service}>Callers of ${it.service}</button>`}
-                    <button class="link" data-copy="text">Copy as text</button>
-                    <button class="link" data-copy="link">Copy link</button>
-                </p>
-                <dl class="facts">
-                    ${facts.map(([name, value]) => html`
-                        <div key=${name}><dt>${name}</dt><dd>${drawValue(value)}</dd></div>`)}
-                </dl>
+                ${content}
             </div>
         </aside>`;
 }

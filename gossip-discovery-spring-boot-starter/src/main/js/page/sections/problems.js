@@ -74,9 +74,8 @@ export function headlineOf(problems, cluster) {
     if (services.length < 2) {
         return problemSentence(current[0] ?? problems[0], cluster);
     }
-    const names = services.length > MAX_NAMES ? [...services.slice(0, MAX_NAMES - 1), `${services.length - MAX_NAMES + 1} others`] : services;
     return {
-        fact: `${services.length} services have problems: ${listOf(names)}.`,
+        fact: `${services.length} services have problems: ${listOf(services, MAX_NAMES)}.`,
         isAlarm: problems.some(it => it.severity === 'CRITICAL'),
         isWarning: true,
     };

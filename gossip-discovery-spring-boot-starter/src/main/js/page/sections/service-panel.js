@@ -8,6 +8,7 @@ import { countOf, pastTime } from '../facts/text.js';
 import { drawShape, html } from '../lib/draw.js';
 import { drawCharts, drawSeverity } from './charts.js';
 import { MAX_LINES } from './not-called.js';
+import { drawAside } from './panel.js';
 import { problemSentence } from './problems.js';
 
 /** @import { CallGraph, Edge, UncountedEdge } from '../endpoint.js' */
@@ -22,33 +23,24 @@ export function drawServicePanel(view) {
     const instances = cluster.instances.filter(it => isSameName(it.service, service));
     const problems = problemsOf(diagnosis, [service]).map(it => problemSentence(it, cluster));
     const faulty = instances.filter(it => it.faults.length);
-    return html`
-        <aside aria-labelledby="panel-title">
-            <div>
-                <header>
-                    <span class="soft">Calls of the whole cluster</span>
-                    <button class="close" data-close><kbd>Esc</kbd> Close</button>
-                </header>
-                <h2 id="panel-title" tabindex="-1">${service}</h2>
-                ${problems.map(({ fact, effect }) => html`<p>${fact} <span class="soft">${effect}</span></p>`)}
-                ${callGraph && drawCharts(view, callGraph, instances)}
-                ${callGraph ? drawPicture(view, callGraph, instances) : html`<p class="soft">The calls are unknown.</p>`}
-                ${faulty.length > 0 && html`
-                    <h3>What callers report</h3>
-                    <ul class="hints">
-                        ${faulty.slice(0, MAX_LINES).map(it => html`
-                            <li key=${it.key}>
-                                ${drawShape(shapeOf(it))}
-                                <span><button class="link" data-show=${it.name}>${it.label}</button><br />${faultsText(it)}</span>
-                            </li>`)}
-                        ${faulty.length > MAX_LINES && html`<li class="soft">${faulty.length - MAX_LINES} more.</li>`}
-                    </ul>`}
-                <p class="actions">
-                    ${instances.length > 0 && html`<button class="link" data-query=${service}>Search for its instances</button>`}
-                    <button class="link" data-copy="link">Copy link</button>
-                </p>
-            </div>
-        </aside>`;
+    return drawAside(html`<span class="soft">Calls of the whole cluster</span>`, service, html`
+        ${problems.map(({ fact, effect }) => html`<p>${fact} <span class="soft">${effect}</span></p>`)}
+        ${callGraph && drawCharts(view, callGraph, instances)}
+        ${callGraph ? drawPicture(view, callGraph, instances) : html`<p class="soft">The calls are unknown.</p>`}
+        ${faulty.length > 0 && html`
+            <h3>What callers report</h3>
+            <ul class="hints">
+                ${faulty.slice(0, MAX_LINES).map(it => html`
+                    <li key=${it.key}>
+                        ${drawShape(shapeOf(it))}
+                        <span><button class="link" data-show=${it.name}>${it.label}</button><br />${faultsText(it)}</span>
+                    </li>`)}
+                ${faulty.length > MAX_LINES && html`<li class="soft">${faulty.length - MAX_LINES} more.</li>`}
+            </ul>`}
+        <p class="actions">
+            ${instances.length > 0 && html`<button class="link" data-query=${service}>Search for its instances</button>`}
+            <button class="link" data-copy="link">Copy link</button>
+        </p>`);
 }
 
 /**
@@ -99,33 +91,18 @@ function drawArrows(edges, nameOf, { report, now }) {
     return edges.length > 0 && html`
         <ul>
             ${edges.map(edge => {
-                if (!('lastMinute' in edge)) {
-                    return drawUncountedArrow(edge, nameOf(edge));
-                }
-                const [rate, failed] = edgeFigures(edge, now);
-                const color = edge.failing ? colorOf(report, edge.service) : '';
+                const counted = 'lastMinute' in edge ? edge : undefined;
+                const [rate, failed] = counted ? edgeFigures(counted, now) : ['not counted'];
+                const color = counted?.failing ? colorOf(report, edge.service) : '';
+                const style = color ? `fails ${color}` : counted?.lastMinute.calls === 0 ? 'idle' : '';
                 return html`
-                    <li key=${nameOf(edge)} data-service=${nameOf(edge)} class=${color ? `fails ${color}` : edge.lastMinute.calls ? '' : 'idle'}>
+                    <li key=${`${nameOf(edge)} ${!counted}`} data-service=${nameOf(edge)} class=${style}>
                         <button class="plain">${nameOf(edge)}</button>
                         <span class="arrow">${drawSeverity(color)}</span>
                         <small>${rate}</small>
-                        <small>${edge.failing ? html`<b>${failed}</b>` : failed}</small>
+                        <small>${counted?.failing ? html`<b>${failed}</b>` : failed}</small>
                         <small>${edge.members > 1 && `from ${countOf(edge.members, 'instance')}`}</small>
                     </li>`;
             })}
         </ul>`;
-}
-
-/**
- * @param {UncountedEdge} edge
- * @param {string} name
- */
-function drawUncountedArrow({ members }, name) {
-    return html`
-        <li key=${`uncounted ${name}`} data-service=${name}>
-            <button class="plain">${name}</button>
-            <span class="arrow"></span>
-            <small>not counted</small>
-            <small>${members > 1 && `from ${countOf(members, 'instance')}`}</small>
-        </li>`;
 }

@@ -5,7 +5,7 @@ import { sampleText } from '../facts/call-graph.js';
 import { servedText } from '../facts/calls.js';
 import { CALLS_MODULE } from '../facts/cluster.js';
 import { reasonText, stateText } from '../facts/states.js';
-import { compareNames, countOf, listOf } from '../facts/text.js';
+import { compareNames, countOf, listOrCount } from '../facts/text.js';
 import { html, memoize } from '../lib/draw.js';
 import { drawServiceColumns } from './service-columns.js';
 import { drawServiceTable } from './service-table.js';
@@ -14,9 +14,6 @@ import { drawServiceTable } from './service-table.js';
 
 const MAX_FEW = 12;
 const MAX_SOME = 200;
-
-/** With more applications than this, a note gives their number instead of their names. */
-const MAX_NAMES = 3;
 
 /**
  * @param {Instance[]} instances
@@ -71,10 +68,9 @@ function drawOtherPage({ instances }) {
 
 /** @param {string[]} callers the applications that do not count their calls */
 function drawUncounted(callers) {
-    const who = callers.length > MAX_NAMES ? countOf(callers.length, 'application') : listOf(callers);
     return callers.length > 0 && html`
         <p class="soft note uncounted">
-            Calls from ${who} are counted only by the instances that serve them. For the metrics of each caller,
+            Calls from ${listOrCount(callers, 'application')} are counted only by the instances that serve them. For the metrics of each caller,
             set <code>gossip.discovery.load-balancer.enabled=true</code> in the callers.
         </p>`;
 }

@@ -7,7 +7,7 @@ import { html } from '../lib/draw.js';
 /** @import { Cluster, Settings, View } from '../types.js' */
 
 /** The maximum number of members that are named. Further members are only counted. */
-const MAX_NAMES = 5;
+const MAX_NAMES = 6;
 
 /** @param {View} view */
 export function drawSettings({ cluster, settings }) {
@@ -64,7 +64,5 @@ function drawSettingDifferences(cluster, differences) {
 export function namesOf(cluster, addresses) {
     /** @param {string} address */
     const nameOf = address => cluster.members.find(member => member.address === address)?.name ?? address;
-    const names = addresses.map(nameOf).sort(compareNames);
-    const others = names.length - MAX_NAMES;
-    return listOf(others > 1 ? [...names.slice(0, MAX_NAMES), `${others} others`] : names);
+    return listOf(addresses.map(nameOf).sort(compareNames), MAX_NAMES);
 }
