@@ -52,6 +52,7 @@ class Pictures {
 
             browser.click("[data-show='stock-5']");
             browser.await("aside", "other members know");
+            browser.await("aside", "This node works");
             save("death", "aside", "aside .steps");
         }
     }
