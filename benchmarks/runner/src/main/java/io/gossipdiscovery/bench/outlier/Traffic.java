@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /** How many callers there are, and how often each of them calls. */
 enum Traffic {
-    BUSY(3, 50, 4, 10, 40),
+    BUSY(3, 30, 4, 10, 40),
     QUIET(10, 2, 1, 20, 60);
 
     final int callers;
