@@ -258,10 +258,8 @@ public record GossipDiscoveryProperties(
      * @param avoidUnresponsive Whether an instance that does not answer, or is clearly slower than the others, hands its
      *     calls to one that has room. If false, the starter leaves Spring's round robin in place.
      * @param enabled Whether the load balancer also judges statuses, fails over between priorities and to the fallback,
-     *     and counts calls. This needs the dependency gossip-discovery-calls. The properties 'ejection-time', 'choice' and 'fallback' need it.
-     * @param ejectionTime Longest time for which the load balancer ignores an instance to which it
-     *     cannot connect. It usually gets a trial call much earlier. 0 turns this
-     *     off.
+     *     and counts calls. This needs the dependency gossip-discovery-calls. The properties 'ejection-time', 'choice' and 'fallback' need this switch.
+     * @param ejectionTime Longest pause between two trial calls to an instance that the load balancer has ejected, because it cannot connect to it. The pause is usually much shorter. 0 turns ejection off.
      * @param choice How an instance is chosen within a priority. 'adaptive' is round robin in which
      *     calls move from a failing or overloaded instance to a better one. 'round-robin' never
      *     does that. A balancer that the application defines is used in both cases.

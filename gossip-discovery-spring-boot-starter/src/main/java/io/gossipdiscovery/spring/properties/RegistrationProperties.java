@@ -23,8 +23,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param initialStatus Status with which this application starts. With 'out-of-service', it gets no
  *     calls until an operator sets its status to UP. Default is 'up', unless
  *     the 'initial-status' of Eureka or ZooKeeper is OUT_OF_SERVICE.
- * @param statusFile File that is read every second. Any other text than UP, or none, takes this
- *     application out of service. If the file disappears or a read hangs, the last status stays.
+ * @param statusFile File that is read every second. The text UP lets this application get calls. Any other text, an empty file, or one that is not UTF-8 takes it out of service. If the file disappears or cannot be read, the last status stays.
  * @param healthCheckPath Path, including any context path, that this application requests at its registered address
  *     before it becomes ready, or a whole URL. It gets no calls until the answer is a 2xx or Actuator's OUT_OF_SERVICE.
  *     The check ends with its first success.
