@@ -131,7 +131,7 @@ public final class BindMapping {
                     "cannot be reached from " + BIND_ADDRESS + " " + bound.host() + ": " + seeds,
                     "Use IPv4 for both or IPv6 for both.");
         }
-        if (advertised.isLoopback() && literals.stream().noneMatch(OwnAddresses::has)) {
+        if (advertised.isLoopback() && literals.stream().noneMatch(BindMapping::isThisMachine)) {
             throw new InvalidGossipPropertyException(
                     bound.isLoopback() ? BIND_ADDRESS : ADVERTISE_ADDRESS,
                     "is "
@@ -146,6 +146,11 @@ public final class BindMapping {
     /** Returns whether the bound socket supports the address's IP version (IPv4 or IPv6). */
     private boolean isReachableFromHere(Address address) {
         return bound.isWildcard() || address.isV4() == bound.isV4();
+    }
+
+    /** Returns whether a network interface of this machine has the IP address. */
+    public static boolean isThisMachine(Address address) {
+        return OwnAddresses.has(address);
     }
 
     /** Returns the address at which other machines most likely reach this one, or the given default if there is none. */

@@ -5,10 +5,10 @@ import static io.gossipdiscovery.spring.properties.GossipDiscoveryProperties.PRE
 
 import io.gossipdiscovery.internal.common.Limits;
 import io.gossipdiscovery.internal.common.UrlParts;
-import io.gossipdiscovery.internal.transport.seeds.OwnAddresses;
 import io.gossipdiscovery.model.Address;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.internal.discovery.SpringMetadata;
+import io.gossipdiscovery.spring.internal.network.BindMapping;
 import io.gossipdiscovery.spring.internal.properties.InvalidGossipPropertyException;
 import io.gossipdiscovery.spring.properties.GossipDiscoveryProperties;
 import io.gossipdiscovery.spring.properties.RegistrationProperties.Scheme;
@@ -150,7 +150,7 @@ final class ApplicationInstance {
      */
     static boolean isReachable(Address server, Address node) {
         return node.isLoopback()
-                || !server.isLoopback() && !server.inet().isLinkLocalAddress() && OwnAddresses.has(node);
+                || !server.isLoopback() && !server.inet().isLinkLocalAddress() && BindMapping.isThisMachine(node);
     }
 
     private static boolean isSecure(GossipDiscoveryProperties properties, WebServer server) {
