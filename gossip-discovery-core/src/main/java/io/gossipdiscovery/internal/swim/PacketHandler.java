@@ -5,7 +5,7 @@ import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 import io.gossipdiscovery.internal.swim.events.ApplicationMessages;
 import io.gossipdiscovery.internal.swim.failuredetector.FailureDetector;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
-import io.gossipdiscovery.internal.swim.membership.MemberList;
+import io.gossipdiscovery.internal.swim.gossip.ProtocolPart;
 import io.gossipdiscovery.internal.swim.membership.Membership;
 import io.gossipdiscovery.internal.swim.membership.PeerObservations;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
@@ -31,17 +31,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Handles a packet in three steps: read it, merge its rumors, answer its message. */
-final class PacketHandler {
+final class PacketHandler extends ProtocolPart {
     /**
      * If a packet has more rumors than this, they are merged but not passed on. Such a packet is a
      * bulk repair of this node's member list, and other nodes probably know its contents.
      */
     static final int MAX_GOSSIPED_RUMORS = 80;
 
-    private final SwimContext context;
     private final Membership membership;
-    private final MemberList members;
-    private final PacketSender sender;
     private final FailureDetector failureDetector;
     private final Sync sync;
     private final ApplicationMessages applicationMessages;
@@ -54,14 +51,12 @@ final class PacketHandler {
             FailureDetector failureDetector,
             Sync sync,
             ApplicationMessages applicationMessages) {
-        this.context = context;
+        super(context, membership.members(), sender);
         this.membership = membership;
-        this.members = membership.members();
-        this.sender = sender;
         this.failureDetector = failureDetector;
         this.sync = sync;
         this.applicationMessages = applicationMessages;
-        this.reader = new PacketReader(context.config().cluster(), context.wireVersions());
+        this.reader = new PacketReader(config.cluster(), context.wireVersions());
     }
 
     /**
@@ -235,8 +230,8 @@ final class PacketHandler {
     }
 
     private void recordArrival(Packet packet) {
-        TrackedMember member = members.get(packet.sender().address());
-        if (member != null && member.id().equals(packet.sender())) {
+        TrackedMember member = members.get(packet.sender());
+        if (member != null) {
             PeerObservations.Traffic traffic = member.contact().traffic(packet.transport());
             traffic.receivedNanos = context.now();
             if (packet.message() instanceof Message.Ack) {
@@ -270,7 +265,7 @@ final class PacketHandler {
             return;
         }
         long sinceNanos = context.now() - member.contact().statusSentNanos;
-        if (sinceNanos >= context.config().nanos(PROBE_TIMEOUT)) {
+        if (sinceNanos >= config.nanos(PROBE_TIMEOUT)) {
             sender.sendGossip(node);
         }
     }

@@ -4,6 +4,7 @@ import static io.gossipdiscovery.internal.config.Setting.FORGET_AFTER;
 
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.events.ApplicationMessages;
+import io.gossipdiscovery.internal.swim.events.Publisher;
 import io.gossipdiscovery.internal.swim.failuredetector.FailureDetector;
 import io.gossipdiscovery.internal.swim.gossip.Gossiper;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
@@ -56,6 +57,9 @@ public final class Swim {
     /** If a timer is late by more than this, the process was paused. */
     static final long PAUSE_THRESHOLD_NANOS = 250_000_000L;
 
+    /** The interval at which a node that is about to leave checks whether its events have been acknowledged. */
+    private static final long LEAVE_CHECK_NANOS = 5_000_000;
+
     private final SwimContext context;
     private final Membership membership;
     private final Gossiper gossiper;
@@ -66,10 +70,11 @@ public final class Swim {
     private final ApplicationMessages applicationMessages;
     private final PacketHandler packetHandler;
     private final PacketSender sender;
-    private final GracefulLeave gracefulLeave;
 
     /** True while the node drops packets that waited in the socket during a long pause. */
     private boolean isDrainingOldPackets;
+
+    private boolean isLeaveRequested;
 
     /**
      * Creates a node that does nothing before {@link #start}.
@@ -91,10 +96,9 @@ public final class Swim {
         gossiper = new Gossiper(context, membership.members(), sender);
         propagation = new PropagationTracker(context, membership, sender);
         failureDetector = new FailureDetector(context, membership, sender);
-        joiner = new Joiner(context, membership, sender);
+        joiner = new Joiner(context, membership.members(), sender);
         sync = new Sync(context, membership, sender, gossiper, joiner);
         applicationMessages = new ApplicationMessages(context, membership.members(), sender);
-        gracefulLeave = new GracefulLeave(context, membership, joiner, propagation, applicationMessages.publisher());
         packetHandler = new PacketHandler(context, membership, sender, failureDetector, sync, applicationMessages);
     }
 
@@ -284,7 +288,7 @@ public final class Swim {
     /** Publishes an event to all live members, this node included. */
     public void publish(long nowNanos, String name, byte[] payload) {
         setTime(nowNanos);
-        applicationMessages.publish(name, payload);
+        applicationMessages.publisher().publish(name, payload);
     }
 
     /**
@@ -317,8 +321,25 @@ public final class Swim {
      */
     public void leave(long nowNanos, long waitNanos) {
         setTime(nowNanos);
-        gracefulLeave.start(waitNanos);
+        if (!isLeaveRequested) {
+            isLeaveRequested = true;
+            leaveIfReady(context.timers().elapsedNanos() + waitNanos);
+        }
         applyMemberChanges();
+    }
+
+    /** A node that is still joining also waits for the join to finish, so that its events can be delivered. */
+    private void leaveIfReady(long endNanos) {
+        Publisher publisher = applicationMessages.publisher();
+        boolean mustWait = publisher.hasPublished()
+                && (joiner.expectsMembers() || !publisher.unconfirmedMembers().isEmpty());
+        if (mustWait && context.timers().elapsedNanos() < endNanos) {
+            context.timers().schedule(LEAVE_CHECK_NANOS, () -> leaveIfReady(endNanos));
+            return;
+        }
+        publisher.giveUp();
+        membership.localMember().leave();
+        propagation.stop();
     }
 
     /**

@@ -6,31 +6,20 @@ import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.message.Message;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
-import io.gossipdiscovery.messaging.UserEvent;
 
 /**
  * Handles the messages that applications send each other through the cluster: one-way events, and
  * queries to which members send responses.
  */
 public final class ApplicationMessages {
-    private final SwimContext context;
-    private final MemberList members;
     private final Publisher publisher;
     private final EventReceiver receiver;
     private final QueryExchange queries;
 
     public ApplicationMessages(SwimContext context, MemberList members, PacketSender sender) {
-        this.context = context;
-        this.members = members;
         this.publisher = new Publisher(context, members, sender);
         this.receiver = new EventReceiver(context, members, sender, publisher);
         this.queries = new QueryExchange(context, members, sender);
-    }
-
-    public void publish(String name, byte[] payload) {
-        long number = publisher.publish(new Message.Published(name, payload));
-        UserEvent event = new UserEvent(members.self().id(), number, name, payload);
-        context.listeners().notify(l -> l.eventReceived(event));
     }
 
     public Publisher publisher() {

@@ -2,6 +2,7 @@ package io.gossipdiscovery.internal.swim.events;
 
 import io.gossipdiscovery.internal.common.LruMap;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.gossip.ProtocolPart;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
@@ -25,7 +26,7 @@ import java.util.concurrent.TimeUnit;
  * a {@link Message.PublisherEnded} message. That message may be wrong, so it has no effect while
  * this node considers the publisher alive, and it never prevents the delivery of an event.
  */
-final class EventReceiver {
+final class EventReceiver extends ProtocolPart {
     /**
      * Maximum number of publishing nodes, running or stopped, for which this node tracks the events
      * it has received. Above it, the least recently used entry is dropped.
@@ -40,9 +41,6 @@ final class EventReceiver {
 
     private static final long MAX_DELAY_NANOS = 3_000_000_000L;
 
-    private final SwimContext context;
-    private final MemberList members;
-    private final PacketSender sender;
     private final Publisher publisher;
     private final Map<NodeId, Feed> feeds = new LruMap<>(MAX_PUBLISHERS);
 
@@ -61,9 +59,7 @@ final class EventReceiver {
     private final Map<NodeId, Long> announcedEnds = new LruMap<>(MAX_PUBLISHERS);
 
     EventReceiver(SwimContext context, MemberList members, PacketSender sender, Publisher publisher) {
-        this.context = context;
-        this.members = members;
-        this.sender = sender;
+        super(context, members, sender);
         this.publisher = publisher;
     }
 
@@ -111,8 +107,8 @@ final class EventReceiver {
      * this node never received. Those are reported to the application as lost.
      */
     private void handleLateEvents(NodeId from, Message.Events events) {
-        TrackedMember member = members.get(from.address());
-        boolean hasLeft = member != null && member.id().equals(from) && member.status() == MemberStatus.LEFT;
+        TrackedMember member = members.get(from);
+        boolean hasLeft = member != null && member.status() == MemberStatus.LEFT;
         if (hasLeft
                 && events.firstForReceiver() > 0
                 && skipDropped(events, from, feeds.computeIfAbsent(from, any -> new Feed(events.firstForReceiver())))) {
@@ -129,7 +125,9 @@ final class EventReceiver {
             return false;
         }
         feed.receivedNanos = context.timers().elapsedNanos();
-        skipTo(events.oldest(), from, feed);
+        EventsLost lost = new EventsLost(from, feed.next, events.oldest() - 1);
+        feed.next = events.oldest();
+        context.listeners().notify(l -> l.eventsLost(lost));
         return true;
     }
 
@@ -170,15 +168,6 @@ final class EventReceiver {
         announcedEnds.put(from, Math.max(announced, latest));
         if (first <= latest) {
             EventsLost lost = new EventsLost(from, first, latest);
-            context.listeners().notify(l -> l.eventsLost(lost));
-        }
-    }
-
-    /** Skips a publisher's events before {@code number} and reports them as lost. */
-    private void skipTo(long number, NodeId from, Feed feed) {
-        if (feed.next < number) {
-            EventsLost lost = new EventsLost(from, feed.next, number - 1);
-            feed.next = number;
             context.listeners().notify(l -> l.eventsLost(lost));
         }
     }

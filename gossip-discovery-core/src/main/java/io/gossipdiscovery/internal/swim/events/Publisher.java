@@ -1,6 +1,7 @@
 package io.gossipdiscovery.internal.swim.events;
 
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.gossip.ProtocolPart;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
@@ -12,6 +13,7 @@ import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.internal.swim.runtime.TokenBucket;
+import io.gossipdiscovery.messaging.UserEvent;
 import io.gossipdiscovery.model.NodeId;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Sends the events of this node to all live members. Polls each member and resends missing events
  * until the member has confirmed them all. If all members have all events, nothing is sent.
  */
-public final class Publisher {
+public final class Publisher extends ProtocolPart {
     /**
      * The maximum size of unacknowledged events, in bytes. The caller must reject new events that
      * would exceed it. The limit is below the capacity of the {@link PublishedEventBuffer}, so that
@@ -67,9 +69,6 @@ public final class Publisher {
     /** Maximum number of bytes that this node sends in events per second. */
     private static final long BYTES_PER_SECOND = 8L << 20;
 
-    private final SwimContext context;
-    private final MemberList members;
-    private final PacketSender sender;
     private final PublishedEventBuffer events = new PublishedEventBuffer();
     private final Map<NodeId, Receiver> receivers = new LinkedHashMap<>();
 
@@ -94,10 +93,15 @@ public final class Publisher {
     private long lastConfirmed;
 
     Publisher(SwimContext context, MemberList members, PacketSender sender) {
-        this.context = context;
-        this.members = members;
-        this.sender = sender;
+        super(context, members, sender);
         this.byteLimit = new TokenBucket(context.timers(), BYTES_PER_SECOND, BYTES_PER_SECOND, BYTES_PER_SECOND);
+    }
+
+    /** Publishes an event of the application, which this node also receives itself. */
+    public void publish(String name, byte[] payload) {
+        long number = publish(new Message.Published(name, payload));
+        UserEvent event = new UserEvent(members.self().id(), number, name, payload);
+        context.listeners().notify(l -> l.eventReceived(event));
     }
 
     /** Publishes an event and returns its number. */

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.internal.swim.events;
 
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.gossip.ProtocolPart;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
@@ -25,7 +26,7 @@ import java.util.Set;
  * outgoing query is resent until all recipients have responded or stopped, or until its timeout
  * expires. An incoming query is passed to the local application, whose response is sent back.
  */
-public final class QueryExchange {
+public final class QueryExchange extends ProtocolPart {
     /** Maximum number of packets sent in one burst, to avoid overflowing the socket buffer. */
     private static final int PACKETS_PER_ROUND = 64;
 
@@ -39,16 +40,11 @@ public final class QueryExchange {
 
     private static final int MAX_BACKOFF = 4;
 
-    private final SwimContext context;
-    private final MemberList members;
-    private final PacketSender sender;
     private final Map<Long, Asked> asked = new LinkedHashMap<>();
     private final ReceivedQueries received = new ReceivedQueries();
 
     QueryExchange(SwimContext context, MemberList members, PacketSender sender) {
-        this.context = context;
-        this.members = members;
-        this.sender = sender;
+        super(context, members, sender);
     }
 
     public void query(Message.Query query, Collection<NodeId> receivers, long timeoutNanos) {

@@ -5,8 +5,8 @@ import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.gossip.ProtocolPart;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
-import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.Membership;
 import io.gossipdiscovery.internal.swim.membership.Suspicion;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
  * suspicion in time. If a {@link Lifelines lifeline}, an idle TCP connection to a member, closes, a
  * probe starts at once.
  */
-public final class FailureDetector {
+public final class FailureDetector extends ProtocolPart {
     /**
      * When a node reports that a suspect refused a TCP connection, about this many randomly chosen
      * nodes try to connect too, in order to confirm the crash.
@@ -64,10 +64,7 @@ public final class FailureDetector {
     /** The number of probes that one call of {@link #probeOnDemand} starts. Further members wait for the next call. */
     private static final int PROBES_ON_DEMAND = 3;
 
-    private final SwimContext context;
     private final Membership membership;
-    private final MemberList members;
-    private final PacketSender sender;
     private final LocalHealth localHealth;
     private final IsolationDetector isolation;
     private final Prober prober;
@@ -77,13 +74,11 @@ public final class FailureDetector {
     private final TransportCheck transportCheck;
 
     public FailureDetector(SwimContext context, Membership membership, PacketSender sender) {
-        this.context = context;
+        super(context, membership.members(), sender);
         this.membership = membership;
-        this.members = membership.members();
-        this.sender = sender;
         localHealth = new LocalHealth(context);
         isolation = new IsolationDetector(context, members);
-        transportCheck = new TransportCheck(context, membership, sender);
+        transportCheck = new TransportCheck(context, members, sender);
         prober = new Prober(context, membership, sender, localHealth, isolation, transportCheck);
         probeOrder = new ProbeOrder(members, context.random());
         lifelines = new Lifelines(context, members, sender, prober, transportCheck);
@@ -94,7 +89,7 @@ public final class FailureDetector {
      * Starts to probe after a random delay, so that nodes started together do not probe together.
      */
     public void start() {
-        startPeriodIn(context.random().nextLong(context.config().nanos(PROBE_INTERVAL)));
+        startPeriodIn(context.random().nextLong(config.nanos(PROBE_INTERVAL)));
     }
 
     private void startPeriodIn(long delayNanos) {
@@ -105,7 +100,7 @@ public final class FailureDetector {
         if (membership.localMember().isLeaving()) {
             return;
         }
-        long interval = context.config().nanos(PROBE_INTERVAL);
+        long interval = config.nanos(PROBE_INTERVAL);
         boolean isIsolated = isolation.isIsolated();
         long pauseNanos = isIsolated ? interval : localHealth.stretch(interval);
         startPeriodIn(Math.max(pauseNanos, context.timers().busyNanos()));
@@ -162,7 +157,7 @@ public final class FailureDetector {
         } else if (suspicion.reporterCount() == 1) {
             // Give the suspect one round trip to refute the suspicion before it is marked as
             // unresponsive.
-            long timeoutNanos = context.config().nanos(PROBE_TIMEOUT);
+            long timeoutNanos = config.nanos(PROBE_TIMEOUT);
             context.timers()
                     .schedule(
                             sender.roundTrips().timeoutNanos(suspect, timeoutNanos),
@@ -193,7 +188,7 @@ public final class FailureDetector {
         if (isolation.mayBeIsolated(suspicion.startNanos())) {
             // This node's own network may have failed, so the missing replies prove nothing about
             // the suspect. Postpone the decision to declare it dead.
-            decideIn(context.config().nanos(PROBE_INTERVAL), suspect, suspicion);
+            decideIn(config.nanos(PROBE_INTERVAL), suspect, suspicion);
         } else if (suspect.contact().probeFailedNanos >= suspicion.startNanos()) {
             if (!isolation.hasAnswerSince(suspicion.startNanos())) {
                 suspicion.retractFrozen();
@@ -201,8 +196,8 @@ public final class FailureDetector {
             boolean isFrozen = suspicion.evidence() == FailureEvidence.FROZEN;
             membership.declareDead(suspect, isFrozen ? FailureEvidence.FROZEN : FailureEvidence.NO_REPLY);
         } else {
-            long probeNanos = prober.timeoutNanos(suspect) * context.config().get(PROBE_ATTEMPTS);
-            long timeoutNanos = context.config().nanos(PROBE_TIMEOUT);
+            long probeNanos = prober.timeoutNanos(suspect) * config.get(PROBE_ATTEMPTS);
+            long timeoutNanos = config.nanos(PROBE_TIMEOUT);
             decideIn(probeNanos + timeoutNanos, suspect, suspicion);
             if (isChosenToProbe()) {
                 prober.probe(suspect);

@@ -4,8 +4,8 @@ import static io.gossipdiscovery.internal.config.Setting.HEALTH_CEILING;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_ATTEMPTS;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 
-import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.gossip.ProtocolPart;
 import io.gossipdiscovery.internal.swim.gossip.RoundTrips;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.message.DropReason;
@@ -21,22 +21,17 @@ import java.util.Map;
  * Pings members on behalf of other nodes and forwards the replies. If the target does not reply in
  * time, sends a nack, which shows the requester that its own network works (Lifeguard IV-A).
  */
-final class IndirectProbes {
+final class IndirectProbes extends ProtocolPart {
     /**
      * Other nodes can ask this node to ping a member for them. At most this many such requests can
      * be pending, and further ones are rejected.
      */
     static final int CAPACITY = 1024;
 
-    private final SwimContext context;
-    private final MemberList members;
-    private final PacketSender sender;
     private final Map<Long, Request> requests = new HashMap<>();
 
     IndirectProbes(SwimContext context, MemberList members, PacketSender sender) {
-        this.context = context;
-        this.members = members;
-        this.sender = sender;
+        super(context, members, sender);
     }
 
     /** Pings the target. Rejects the request if the requester or the target is unknown. */
@@ -53,7 +48,7 @@ final class IndirectProbes {
         // If the target has not replied after 80 % of the probe timeout, tell the requester so (a
         // nack) while it is still waiting. Remember the request beyond that, so that a late reply
         // from the target can still be forwarded.
-        long timeoutNanos = context.config().nanos(PROBE_TIMEOUT);
+        long timeoutNanos = config.nanos(PROBE_TIMEOUT);
         context.timers().schedule(timeoutNanos * 4 / 5, () -> sendNack(sequence));
         context.timers().schedule(longestProbeNanos(), () -> requests.remove(sequence));
         Message ping = sender.ping(asked.target(), sequence);
@@ -65,7 +60,6 @@ final class IndirectProbes {
      * timeouts are extended to the maximum.
      */
     private long longestProbeNanos() {
-        NodeConfig config = context.config();
         int stretch = Math.max(config.get(HEALTH_CEILING), RoundTrips.MAX_TIMEOUTS);
         return config.nanos(PROBE_TIMEOUT) * stretch * config.get(PROBE_ATTEMPTS);
     }

@@ -3,6 +3,7 @@ package io.gossipdiscovery.internal.swim.failuredetector;
 import static io.gossipdiscovery.internal.config.Setting.LIFELINES;
 
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.gossip.ProtocolPart;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
@@ -25,7 +26,7 @@ import java.util.Map;
  *
  * <p>A proxy that accepts connections for a dead process hides the refusal, and so delays the removal of that member.
  */
-final class Lifelines {
+final class Lifelines extends ProtocolPart {
     /**
      * After a member joins or leaves, this node waits this long before it chooses again which
      * members to monitor by TCP. Several changes are then handled together.
@@ -49,9 +50,6 @@ final class Lifelines {
      */
     static final long REOPEN_DELAY_NANOS = 10_000_000_000L;
 
-    private final SwimContext context;
-    private final MemberList members;
-    private final PacketSender sender;
     private final Prober prober;
     private final TransportCheck transportCheck;
 
@@ -78,12 +76,10 @@ final class Lifelines {
             PacketSender sender,
             Prober prober,
             TransportCheck transportCheck) {
-        this.context = context;
-        this.members = members;
-        this.sender = sender;
+        super(context, members, sender);
         this.prober = prober;
         this.transportCheck = transportCheck;
-        this.count = context.config().get(LIFELINES);
+        this.count = config.get(LIFELINES);
     }
 
     /**

@@ -10,7 +10,6 @@ import io.gossipdiscovery.internal.swim.runtime.Timers;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
 import io.gossipdiscovery.model.MemberStatus;
 import io.gossipdiscovery.model.NodeId;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -86,8 +85,7 @@ final class Probe {
      * @param evidence how the probe failed, if there was no reply
      */
     ProbeResult result(@Nullable Packet reply, long nowNanos) {
-        List<NodeId> silent = new ArrayList<>();
-        silentHelpers.forEach(helper -> silent.add(helper.id()));
+        List<NodeId> silent = silentHelpers.stream().map(TrackedMember::id).toList();
         return new ProbeResult(
                 target,
                 reply == null ? null : replyPath(reply),

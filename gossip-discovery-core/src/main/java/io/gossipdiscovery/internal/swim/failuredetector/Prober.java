@@ -5,9 +5,8 @@ import static io.gossipdiscovery.internal.config.Setting.PROBE_HELPERS;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_INTERVAL;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 
-import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
-import io.gossipdiscovery.internal.swim.membership.MemberList;
+import io.gossipdiscovery.internal.swim.gossip.ProtocolPart;
 import io.gossipdiscovery.internal.swim.membership.Membership;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
@@ -31,7 +30,7 @@ import java.util.Map;
  * the target, and the last one tries TCP as well. If nothing is answered, the target becomes
  * SUSPECT.
  */
-final class Prober {
+final class Prober extends ProtocolPart {
     /**
      * A member that refuses a TCP connection may still be alive and reply by UDP. The minimum wait
      * for that reply is the probe timeout divided by this number.
@@ -72,11 +71,7 @@ final class Prober {
     /** The least time after which the reply to a ping is overdue. Only a caller's load balancer acts on that. */
     private static final long OVERDUE_NANOS = 40_000_000;
 
-    private final SwimContext context;
-    private final NodeConfig config;
     private final Membership membership;
-    private final MemberList members;
-    private final PacketSender sender;
     private final LocalHealth localHealth;
     private final IsolationDetector isolation;
     private final TransportCheck transportCheck;
@@ -96,11 +91,8 @@ final class Prober {
             LocalHealth localHealth,
             IsolationDetector isolation,
             TransportCheck transportCheck) {
-        this.context = context;
-        this.config = context.config();
+        super(context, membership.members(), sender);
         this.membership = membership;
-        this.members = membership.members();
-        this.sender = sender;
         this.localHealth = localHealth;
         this.isolation = isolation;
         this.transportCheck = transportCheck;

@@ -1,7 +1,8 @@
 package io.gossipdiscovery.internal.swim.failuredetector;
 
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
-import io.gossipdiscovery.internal.swim.membership.Membership;
+import io.gossipdiscovery.internal.swim.gossip.ProtocolPart;
+import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Packet;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
@@ -29,17 +30,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Checks start only after this node has sent a large TCP packet, or after a ping has gone
  * unanswered. They therefore cause no traffic on a healthy, idle node.
  */
-final class TransportCheck {
+final class TransportCheck extends ProtocolPart {
 
     /** The time between two checks, which is also the time that a member has to answer. */
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** After this many consecutive failed checks, this node reports a {@link TransportFault}. */
     private static final int FAILURES = 3;
-
-    private final SwimContext context;
-    private final Membership membership;
-    private final PacketSender sender;
 
     /** The members whose latest TCP ping may still be unanswered. */
     private final Set<TrackedMember> pinged = new LinkedHashSet<>();
@@ -59,10 +56,8 @@ final class TransportCheck {
     /** When {@link #advance} last started a check or looked for a member to check. */
     private long startedNanos = Timers.NEVER;
 
-    TransportCheck(SwimContext context, Membership membership, PacketSender sender) {
-        this.context = context;
-        this.membership = membership;
-        this.sender = sender;
+    TransportCheck(SwimContext context, MemberList members, PacketSender sender) {
+        super(context, members, sender);
     }
 
     /**
@@ -102,7 +97,7 @@ final class TransportCheck {
     }
 
     private @Nullable TrackedMember liveTarget() {
-        return target == null ? null : membership.members().getLive(target);
+        return target == null ? null : members.getLive(target);
     }
 
     /**
@@ -113,7 +108,7 @@ final class TransportCheck {
         boolean isTcp = checked == TransportKind.TCP;
         TransportKind other = isTcp ? TransportKind.UDP : TransportKind.TCP;
         if (member.contact().traffic(other).receivedNanos >= startedNanos && ++failures == FAILURES) {
-            NodeId self = membership.members().self().id();
+            NodeId self = members.self().id();
             report(
                     isTcp && !hasReceivedTcp(member)
                             ? new TransportFault(checked, member.id(), self)
@@ -127,8 +122,8 @@ final class TransportCheck {
      * prove nothing, because they bypass its firewall.
      */
     private boolean hasReceivedTcp(TrackedMember member) {
-        String host = membership.members().self().address().host();
-        return membership.members().live().stream()
+        String host = members.self().address().host();
+        return members.live().stream()
                 .filter(it -> it == member || !it.address().host().equals(host))
                 .map(it -> it.contact().traffic(TransportKind.TCP))
                 .anyMatch(it -> it.receivedNanos != Timers.NEVER);
@@ -144,7 +139,7 @@ final class TransportCheck {
     /** Records a TCP ping, so that the member is checked if it does not answer. */
     void pingSent(TrackedMember member) {
         member.contact().traffic(TransportKind.TCP).unansweredNanos = context.now();
-        pinged.removeIf(it -> membership.members().get(it.address()) != it || !isUnanswered(it, TransportKind.TCP, 0));
+        pinged.removeIf(it -> members.get(it.address()) != it || !isUnanswered(it, TransportKind.TCP, 0));
         pinged.add(member);
     }
 
@@ -170,7 +165,7 @@ final class TransportCheck {
     }
 
     private @Nullable TrackedMember aliveAt(Address address) {
-        TrackedMember member = membership.members().get(address);
+        TrackedMember member = members.get(address);
         return member != null && member.status() == MemberStatus.ALIVE ? member : null;
     }
 

@@ -6,7 +6,6 @@ import static io.gossipdiscovery.internal.config.Setting.EAGER_DELAY;
 import static io.gossipdiscovery.internal.config.Setting.FAN_OUT;
 
 import io.gossipdiscovery.config.DisseminationMode;
-import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.membership.JoinProgress;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
@@ -34,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Except in pull mode, rumors about this node are also sent directly to many members.
  */
-public final class Gossiper {
+public final class Gossiper extends ProtocolPart {
     /**
      * Up to this many peers, a node sends updates about itself directly to all of them. In a larger
      * cluster, it tells only some peers, and gossip reaches the rest.
@@ -50,10 +49,6 @@ public final class Gossiper {
      */
     private static final int LEAVE_ROUNDS = 2 * MAX_DIRECT / LEAVE_PACKETS;
 
-    private final SwimContext context;
-    private final NodeConfig config;
-    private final MemberList members;
-    private final PacketSender sender;
     private final Timer round = new Timer();
     private boolean isLeaving;
 
@@ -64,10 +59,7 @@ public final class Gossiper {
     private boolean isUrgent;
 
     public Gossiper(SwimContext context, MemberList members, PacketSender sender) {
-        this.context = context;
-        this.config = context.config();
-        this.members = members;
-        this.sender = sender;
+        super(context, members, sender);
     }
 
     /** Gossips the rumor that caused a member change, if the change is marked for gossip. */

@@ -122,8 +122,8 @@ public final class PacketSender {
     }
 
     private long knownVersion(NodeId owner) {
-        TrackedMember member = members.get(owner.address());
-        return member != null && member.id().equals(owner) ? member.metadataVersion() : 0;
+        TrackedMember member = members.get(owner);
+        return member == null ? 0 : member.metadataVersion();
     }
 
     /** Sends a message with rumors to a node. */
@@ -153,33 +153,21 @@ public final class PacketSender {
 
     /** Sends the status of this node, and nothing else. */
     public void sendOwnStatus(NodeId to) {
-        udp.begin(header(to), new Message.Gossip());
-        addOwnStatus(udp);
-        send(TransportKind.UDP, to.address(), udp);
+        sendRumors(TransportKind.UDP, to, new Message.Gossip(), List.of(ownStatus()), 1);
     }
 
     /** Sends the metadata of this node, and nothing else. */
     public void sendOwnMetadata(NodeId to) {
-        udp.begin(header(to), new Message.Gossip());
-        addOwnMetadata(udp);
-        send(TransportKind.UDP, to.address(), udp);
-    }
-
-    /** Pings whichever node runs at an address, in order to learn its id. */
-    public void pingAddress(TransportKind transport, Address to) {
-        pingUnknown(transport, to, WireFormat.ANY_GENERATION);
+        sendRumors(TransportKind.UDP, to, new Message.Gossip(), List.of(ownMetadata()), 1);
     }
 
     /**
-     * Pings a node that was removed from the member list, in case it is still running. The ping is
-     * addressed to that exact process, so a different process at the same address is not drawn into
-     * this cluster.
+     * Pings an address at which no live member is known, in order to learn the id of the node there.
+     *
+     * @param generation the generation of the process that the ping is meant for, or {@link WireFormat#ANY_GENERATION}.
+     *     If it names a process, a different one at the same address is not drawn into this cluster
      */
-    public void pingFormerMember(TransportKind transport, NodeId to) {
-        pingUnknown(transport, to.address(), to.generation());
-    }
-
-    private void pingUnknown(TransportKind transport, Address to, long generation) {
+    public void pingAddress(TransportKind transport, Address to, long generation) {
         PacketWriter packet = writer(transport);
         Message ping = new Message.Ping(context.random().nextLong(), members.viewHash(), 0);
         packet.begin(header(context.wireVersions().lowest(), generation), ping);
@@ -223,7 +211,7 @@ public final class PacketSender {
         udp.begin(header(member.id()), ping);
         addStatusOfTarget(udp, member);
         if (includeMetadata) {
-            addOwnMetadata(udp);
+            udp.add(ownMetadata());
         }
         send(TransportKind.UDP, member.address(), udp);
     }
@@ -237,8 +225,8 @@ public final class PacketSender {
         PacketWriter packet = writer(transport);
         packet.begin(header(to), request);
         if (includeSelf) {
-            addOwnStatus(packet);
-            addOwnMetadata(packet);
+            packet.add(ownStatus());
+            packet.add(ownMetadata());
         }
         send(transport, to.address(), packet);
     }
@@ -259,7 +247,7 @@ public final class PacketSender {
      * consists of harmless copies of this node's status.
      */
     public void sendLargePing(NodeId to, long sequence) {
-        byte[] status = RumorCodec.encode(members.self().statusRumor(context.now()));
+        byte[] status = ownStatus();
         List<byte[]> padding = Collections.nCopies(PADDING_BYTES / status.length, status);
         Address earlier = largeTcpRecipient;
         sendRumors(TransportKind.TCP, to, ping(to, sequence), padding, 1);
@@ -368,7 +356,7 @@ public final class PacketSender {
             int lastingCopies = copies + config.get(EXTRA_COPIES);
             queue.fill(packet, copies, lastingCopies, isIncluded ? target.address() : null);
         } else {
-            addOwnStatus(packet);
+            packet.add(ownStatus());
         }
     }
 
@@ -384,12 +372,12 @@ public final class PacketSender {
         return packet.add(RumorCodec.encode(target.statusRumor(context.now())));
     }
 
-    private void addOwnStatus(PacketWriter packet) {
-        packet.add(RumorCodec.encode(members.self().statusRumor(context.now())));
+    private byte[] ownStatus() {
+        return RumorCodec.encode(members.self().statusRumor(context.now()));
     }
 
-    private void addOwnMetadata(PacketWriter packet) {
-        packet.add(RumorCodec.encode(metadataForUdp(members.self(), 0)));
+    private byte[] ownMetadata() {
+        return RumorCodec.encode(metadataForUdp(members.self(), 0));
     }
 
     private PacketWriter writer(TransportKind transport) {

@@ -49,8 +49,8 @@ final class PeerVersions {
      */
     int versionFor(NodeId peer) {
         WireVersions spoken = senders.get(peer);
-        TrackedMember member = members.get(peer.address());
-        if (spoken == null && member != null && member.id().equals(peer)) {
+        TrackedMember member = members.get(peer);
+        if (spoken == null && member != null) {
             spoken = member.wireVersions();
         }
         return spoken == null ? own.lowest() : Math.max(own.lowest(), own.highestCommon(spoken));

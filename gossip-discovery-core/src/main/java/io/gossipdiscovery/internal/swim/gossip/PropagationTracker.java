@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.swim.gossip;
 import static io.gossipdiscovery.internal.config.Setting.PROBE_TIMEOUT;
 
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
-import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.Membership;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * its sender knows. While a caller waits for a version to spread, this node pings the members that
  * seem to lack it, a few at a time, and sends them the metadata again.
  */
-public final class PropagationTracker {
+public final class PropagationTracker extends ProtocolPart {
     /**
      * Maximum number of {@link #await} calls that may be waiting for members to receive this node's
      * metadata. Further calls return the current progress without waiting.
@@ -62,10 +61,7 @@ public final class PropagationTracker {
      */
     private static final int MAX_BACKOFF = 3;
 
-    private final SwimContext context;
     private final Membership membership;
-    private final MemberList members;
-    private final PacketSender sender;
     private final List<Wait> waits = new ArrayList<>();
 
     /** The other live members, while a wait is running. */
@@ -86,10 +82,8 @@ public final class PropagationTracker {
     private final Timer round = new Timer();
 
     public PropagationTracker(SwimContext context, Membership membership, PacketSender sender) {
-        this.context = context;
+        super(context, membership.members(), sender);
         this.membership = membership;
-        this.members = membership.members();
-        this.sender = sender;
     }
 
     /**
@@ -223,7 +217,7 @@ public final class PropagationTracker {
 
     private boolean isPingDue(Receiver receiver) {
         int backoff = Math.min(Math.max(0, receiver.pings - PROMPT_PINGS), MAX_BACKOFF);
-        long pauseNanos = context.config().nanos(PROBE_TIMEOUT) / 2 << backoff;
+        long pauseNanos = config.nanos(PROBE_TIMEOUT) / 2 << backoff;
         return context.now() - receiver.askedNanos >= sender.roundTrips().timeoutNanos(receiver.member, pauseNanos);
     }
 

@@ -57,10 +57,16 @@ public final class MemberList {
         return byAddress.get(address);
     }
 
+    /** Returns the member with exactly this id, or null if its address is unknown or belongs to another generation. */
+    public @Nullable TrackedMember get(NodeId id) {
+        TrackedMember member = get(id.address());
+        return member != null && member.id().equals(id) ? member : null;
+    }
+
     /** Returns the member if its id matches exactly and it is ALIVE or SUSPECT, else null. */
     public @Nullable TrackedMember getLive(NodeId id) {
-        TrackedMember member = get(id.address());
-        return member != null && member.isLive() && member.id().equals(id) ? member : null;
+        TrackedMember member = get(id);
+        return member != null && member.isLive() ? member : null;
     }
 
     /** All members, this node first, then in the order in which they became known. */

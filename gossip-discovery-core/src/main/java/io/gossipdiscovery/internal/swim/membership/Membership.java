@@ -180,12 +180,12 @@ public final class Membership {
      * than the version on which it is based.
      */
     public void merge(Rumor.MetadataDelta delta, boolean mustGossip) {
-        TrackedMember member = members.get(delta.about().address());
+        TrackedMember member = members.get(delta.about());
         if (delta.version() > WireFormat.MAX_COUNTER) {
             reject(delta, DropReason.COUNTER_TOO_HIGH);
         } else if (isAboutSelf(delta)) {
             localMember.merge(new Rumor.MetadataVersion(delta.about(), delta.version()));
-        } else if (member != null && member.id.equals(delta.about())) {
+        } else if (member != null) {
             MemberMetadata metadata = member.apply(delta);
             if (metadata != null) {
                 store(member, metadata, mustGossip);

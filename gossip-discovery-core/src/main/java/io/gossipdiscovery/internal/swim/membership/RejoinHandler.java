@@ -3,7 +3,6 @@ package io.gossipdiscovery.internal.swim.membership;
 import static io.gossipdiscovery.internal.config.Setting.SUSPICION_MINIMUM;
 
 import io.gossipdiscovery.internal.swim.message.FailureEvidence;
-import io.gossipdiscovery.internal.swim.message.Rumor;
 import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers;
@@ -163,7 +162,7 @@ public final class RejoinHandler {
         if (after == null) {
             hasForgottenMajority |= isInMinority();
             silent.remove(address);
-        } else if (isSilent(change.member())) {
+        } else if (change.member().evidence() == FailureEvidence.NO_REPLY) {
             silent.add(address);
         } else {
             boolean hasArrived = change.isArrivalOrDeparture() && after.status().isLive();
@@ -194,14 +193,6 @@ public final class RejoinHandler {
      */
     private boolean isInMinority() {
         return silent.size() > replying;
-    }
-
-    private static boolean isSilent(TrackedMember member) {
-        Suspicion suspicion = member.suspicion;
-        Rumor.Dead death = member.death;
-        return suspicion != null
-                ? suspicion.evidence() == FailureEvidence.NO_REPLY
-                : death != null && death.evidence() == FailureEvidence.NO_REPLY;
     }
 
     private void caughtUp() {

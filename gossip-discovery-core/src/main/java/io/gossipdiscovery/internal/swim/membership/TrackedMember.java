@@ -268,8 +268,13 @@ public final class TrackedMember {
 
     /** Returns whether the member is SUSPECT or DEAD, and its gossip port neither accepts nor refuses connections. */
     boolean isSilent() {
-        FailureEvidence evidence = suspicion != null ? suspicion.evidence() : death != null ? death.evidence() : null;
-        return evidence == FailureEvidence.NO_REPLY && !hasPortAnswered;
+        return evidence() == FailureEvidence.NO_REPLY && !hasPortAnswered;
+    }
+
+    /** Returns why the member is SUSPECT or DEAD, or null if it is neither. */
+    @Nullable
+    FailureEvidence evidence() {
+        return suspicion != null ? suspicion.evidence() : death != null ? death.evidence() : null;
     }
 
     /** Returns how long ago this node last exchanged packets with the member. */

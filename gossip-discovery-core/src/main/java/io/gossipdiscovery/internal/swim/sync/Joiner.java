@@ -4,14 +4,14 @@ import static io.gossipdiscovery.internal.config.Setting.JOIN_INTERVAL;
 import static io.gossipdiscovery.internal.config.Setting.REJOIN_INTERVAL;
 
 import io.gossipdiscovery.internal.config.DefaultSeeds;
-import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.gossip.ProtocolPart;
 import io.gossipdiscovery.internal.swim.membership.FormerMembers;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
-import io.gossipdiscovery.internal.swim.membership.Membership;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.TransportKind;
+import io.gossipdiscovery.internal.swim.message.WireFormat;
 import io.gossipdiscovery.internal.swim.runtime.MemberSnapshot;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
 import io.gossipdiscovery.internal.swim.runtime.Timers.Timer;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * Afterwards, it periodically pings missing seeds, dead members and former members, in case they
  * are reachable.
  */
-public final class Joiner {
+public final class Joiner extends ProtocolPart {
     /** Maximum number of seeds, and of former members, pinged in one join attempt. */
     static final int MAX_ADDRESSES_PER_ROUND = 16;
 
@@ -44,11 +44,6 @@ public final class Joiner {
 
     private static final int INITIAL_ROUNDS = 10;
 
-    private final SwimContext context;
-    private final NodeConfig config;
-    private final Membership membership;
-    private final MemberList members;
-    private final PacketSender sender;
     private List<Address> seeds = List.of();
 
     /**
@@ -61,12 +56,8 @@ public final class Joiner {
     private final Timer round = new Timer();
     private int rounds;
 
-    public Joiner(SwimContext context, Membership membership, PacketSender sender) {
-        this.context = context;
-        this.config = context.config();
-        this.membership = membership;
-        this.members = membership.members();
-        this.sender = sender;
+    public Joiner(SwimContext context, MemberList members, PacketSender sender) {
+        super(context, members, sender);
     }
 
     /** Starts looking for the cluster, at startup or after this node forgot all members. */
@@ -126,7 +117,7 @@ public final class Joiner {
     }
 
     private void round() {
-        if (membership.localMember().isLeaving()) {
+        if (!members.self().isLive()) {
             return;
         }
         rounds++;
@@ -163,15 +154,12 @@ public final class Joiner {
         groups.stream()
                 .flatMap(List::stream)
                 .filter(it -> !it.equals(members.self().address()))
-                .forEach(it -> sender.pingAddress(transport, it));
+                .forEach(it -> sender.pingAddress(transport, it, WireFormat.ANY_GENERATION));
     }
 
     private void pingDead(TransportKind transport, NodeId member) {
-        if (members.former().mayBeReused(member.address())) {
-            sender.pingFormerMember(transport, member);
-        } else {
-            sender.pingAddress(transport, member.address());
-        }
+        boolean mayBeReused = members.former().mayBeReused(member.address());
+        sender.pingAddress(transport, member.address(), mayBeReused ? member.generation() : WireFormat.ANY_GENERATION);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.gossipdiscovery.internal.swim.sync;
 import static io.gossipdiscovery.internal.config.Setting.SYNC_INTERVAL;
 
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.gossip.ProtocolPart;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.runtime.SwimContext;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The seed refers nobody to other members, because they know less than it does.
  */
-final class MemberListCatchUp {
+final class MemberListCatchUp extends ProtocolPart {
     /**
      * The number of times per {@code sync.interval} that a newly joined node compares its member
      * list with a seed's. In a large cluster it does so less often, to limit the seed's load.
@@ -46,9 +47,6 @@ final class MemberListCatchUp {
      */
     private static final long MAX_BUSY_NANOS_PER_MEMBER = 5_000_000L;
 
-    private final SwimContext context;
-    private final MemberList members;
-    private final PacketSender sender;
     private final Joiner joiner;
     private final Timer round = new Timer();
 
@@ -61,9 +59,7 @@ final class MemberListCatchUp {
     private int postponements;
 
     MemberListCatchUp(SwimContext context, MemberList members, PacketSender sender, Joiner joiner) {
-        this.context = context;
-        this.members = members;
-        this.sender = sender;
+        super(context, members, sender);
         this.joiner = joiner;
     }
 
@@ -110,17 +106,14 @@ final class MemberListCatchUp {
 
     private long pauseNanos() {
         int size = ViewDigest.metadataCount(members);
-        long usualNanos = context.config().nanos(SYNC_INTERVAL)
-                / ROUNDS_PER_INTERVAL
-                * Math.max(SMALL_CLUSTER, size)
-                / SMALL_CLUSTER;
+        long usualNanos =
+                config.nanos(SYNC_INTERVAL) / ROUNDS_PER_INTERVAL * Math.max(SMALL_CLUSTER, size) / SMALL_CLUSTER;
         return Math.max(usualNanos, Math.min(context.timers().busyNanos(), size * MAX_BUSY_NANOS_PER_MEMBER));
     }
 
     private long replyTimeoutNanos() {
         return pauseNanos()
-                + Math.max(
-                        context.config().nanos(SYNC_INTERVAL), context.timers().busyNanos());
+                + Math.max(config.nanos(SYNC_INTERVAL), context.timers().busyNanos());
     }
 
     private void startRoundIn(long nanos) {

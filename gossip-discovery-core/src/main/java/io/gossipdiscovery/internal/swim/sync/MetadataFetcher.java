@@ -3,6 +3,7 @@ package io.gossipdiscovery.internal.swim.sync;
 import static io.gossipdiscovery.internal.config.Setting.SYNC_INTERVAL;
 
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.gossip.ProtocolPart;
 import io.gossipdiscovery.internal.swim.membership.Membership;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Requests a member's metadata when a packet mentions a version that this node lacks. */
-final class MetadataFetcher {
+final class MetadataFetcher extends ProtocolPart {
     /**
      * Maximum number of members whose metadata one UDP request asks for. The limit is low because
      * the answer must fit into a few packets.
@@ -38,9 +39,7 @@ final class MetadataFetcher {
      */
     private static final int OWNER_BYTES = WireFormat.MAX_NODE_BYTES + 9;
 
-    private final SwimContext context;
     private final Membership membership;
-    private final PacketSender sender;
 
     /**
      * The last request for each member's metadata, by the member's address, oldest first. Prevents
@@ -51,9 +50,8 @@ final class MetadataFetcher {
     private record Request(NodeId owner, long version, long sentNanos) {}
 
     MetadataFetcher(SwimContext context, Membership membership, PacketSender sender) {
-        this.context = context;
+        super(context, membership.members(), sender);
         this.membership = membership;
-        this.sender = sender;
     }
 
     /**
@@ -98,7 +96,7 @@ final class MetadataFetcher {
     private List<Long> bases(List<NodeId> owners) {
         List<Long> bases = new ArrayList<>();
         for (NodeId owner : owners) {
-            TrackedMember member = membership.members().get(owner.address());
+            TrackedMember member = members.get(owner.address());
             bases.add(member == null ? 0 : member.deltaBase());
         }
         return bases.stream().anyMatch(base -> base > 0) ? bases : List.of();
@@ -107,7 +105,7 @@ final class MetadataFetcher {
     private boolean isMissing(Rumor.MetadataRumor announced) {
         Address owner = announced.about().address();
         if (announced.version() > WireFormat.MAX_COUNTER
-                || owner.equals(membership.members().self().address())) {
+                || owner.equals(members.self().address())) {
             return false;
         }
         TrackedMember member = membership.findOrAdd(announced.about());
@@ -119,7 +117,7 @@ final class MetadataFetcher {
      * later version, within the last sync interval.
      */
     private boolean wasRequested(Rumor.MetadataRumor announced) {
-        long intervalNanos = context.config().nanos(SYNC_INTERVAL);
+        long intervalNanos = config.nanos(SYNC_INTERVAL);
         var oldest = requests.values().iterator();
         while (oldest.hasNext() && context.now() - oldest.next().sentNanos >= intervalNanos) {
             oldest.remove();

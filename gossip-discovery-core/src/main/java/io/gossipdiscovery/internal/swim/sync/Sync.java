@@ -3,12 +3,11 @@ package io.gossipdiscovery.internal.swim.sync;
 import static io.gossipdiscovery.internal.config.Setting.SYNC_INTERVAL;
 import static io.gossipdiscovery.internal.config.Setting.SYNC_QUIET;
 
-import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.swim.gossip.Gossiper;
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.gossip.ProtocolPart;
 import io.gossipdiscovery.internal.swim.membership.JoinProgress;
 import io.gossipdiscovery.internal.swim.membership.MemberChange;
-import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.Membership;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * ping carries a hash of the sender's member list (its view). If two hashes still differ after
  * gossip has had time to arrive, the two nodes exchange the differing entries.
  */
-public final class Sync {
+public final class Sync extends ProtocolPart {
     /**
      * To avoid repeating useless syncs of the member list, each sync that changes nothing doubles
      * the pause before the next one. This is the maximum number of doublings.
@@ -40,11 +39,7 @@ public final class Sync {
      */
     private static final int MAX_INTERVALS_WITHOUT_MATCH = 2;
 
-    private final SwimContext context;
-    private final NodeConfig config;
     private final Membership membership;
-    private final MemberList members;
-    private final PacketSender sender;
     private final Gossiper gossiper;
     private final JoinProgress join;
     private final SyncResponder responder;
@@ -62,11 +57,8 @@ public final class Sync {
     private final Timer compareAgain = new Timer();
 
     public Sync(SwimContext context, Membership membership, PacketSender sender, Gossiper gossiper, Joiner joiner) {
-        this.context = context;
-        this.config = context.config();
+        super(context, membership.members(), sender);
         this.membership = membership;
-        this.members = membership.members();
-        this.sender = sender;
         this.gossiper = gossiper;
         this.join = members.join();
         this.catchUp = new MemberListCatchUp(context, members, sender, joiner);

@@ -1,6 +1,7 @@
 package io.gossipdiscovery.internal.swim.sync;
 
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.gossip.ProtocolPart;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.Message;
@@ -24,7 +25,7 @@ import java.util.Set;
  * entries that differ, and then sends back those that the peer lacks. The request contains a random
  * number (the salt), and replies that do not repeat it are ignored.
  */
-final class SyncExchange {
+final class SyncExchange extends ProtocolPart {
     /**
      * Whether a sync uses UDP, TCP or both. While syncs get no reply, successive attempts cycle
      * through these constants in order.
@@ -42,9 +43,6 @@ final class SyncExchange {
         }
     }
 
-    private final SwimContext context;
-    private final MemberList members;
-    private final PacketSender sender;
     private final NodeId partner;
     private final Path path;
     private final long salt;
@@ -55,9 +53,7 @@ final class SyncExchange {
     private final List<Short> hashes;
 
     SyncExchange(SwimContext context, MemberList members, PacketSender sender, NodeId partner, Path path) {
-        this.context = context;
-        this.members = members;
-        this.sender = sender;
+        super(context, members, sender);
         this.partner = partner;
         this.path = path;
         this.salt = context.random().nextLong();
@@ -95,25 +91,24 @@ final class SyncExchange {
     void handleReply(Packet packet, Message.SyncReply reply) {
         BitSet buckets = (BitSet) reply.buckets().clone();
         buckets.andNot(answeredBuckets);
-        List<byte[]> statuses = corrections(packet);
-        if (buckets.isEmpty() && statuses.isEmpty()) {
+        List<TrackedMember> outdated = outdatedIn(packet);
+        if (buckets.isEmpty() && outdated.isEmpty()) {
             return;
         }
         answeredBuckets.or(buckets);
         Set<Address> theirMembers = new LinkedHashSet<>();
         Map<NodeId, Long> theirVersions = new HashMap<>();
         for (Rumor rumor : packet.rumors()) {
-            if (!buckets.get(ViewDigest.bucket(rumor.about().address(), bucketBits))) {
-                continue;
-            }
-            if (rumor instanceof Rumor.StatusRumor status) {
-                theirMembers.add(status.about().address());
+            if (rumor instanceof Rumor.MetadataRumor metadata) {
+                theirVersions.put(rumor.about(), metadata.version());
             } else {
-                theirVersions.put(rumor.about(), version(rumor));
+                theirMembers.add(rumor.about().address());
             }
         }
 
-        BitSet forged = differOnlyInContent(buckets, packet);
+        BitSet forged = differOnlyInContent(buckets, outdated, theirVersions);
+        List<byte[]> statuses = new ArrayList<>();
+        outdated.forEach(member -> statuses.add(RumorCodec.encode(member.statusRumor(context.now()))));
         List<Rumor.MetadataRumor> metadata = new ArrayList<>();
         for (TrackedMember member : members.all()) {
             int bucket = ViewDigest.bucket(member.address(), bucketBits);
@@ -145,17 +140,9 @@ final class SyncExchange {
      * differ although both nodes list the same members and versions, so one metadata version must
      * exist with two different contents.
      */
-    private BitSet differOnlyInContent(BitSet buckets, Packet reply) {
+    private BitSet differOnlyInContent(BitSet buckets, List<TrackedMember> outdated, Map<NodeId, Long> versions) {
         BitSet found = (BitSet) buckets.clone();
-        Map<NodeId, Long> versions = new HashMap<>();
-        for (Rumor rumor : reply.rumors()) {
-            TrackedMember ours = members.get(rumor.about().address());
-            if (!(rumor instanceof Rumor.StatusRumor theirs)) {
-                versions.put(rumor.about(), version(rumor));
-            } else if (ours != null && isLower(theirs, ours)) {
-                found.clear(ViewDigest.bucket(ours.address(), bucketBits));
-            }
-        }
+        outdated.forEach(member -> found.clear(ViewDigest.bucket(member.address(), bucketBits)));
         for (TrackedMember member : members.all()) {
             if (member.isLive() && member.metadataVersion() != versions.getOrDefault(member.id(), -1L)) {
                 found.clear(ViewDigest.bucket(member.address(), bucketBits));
@@ -170,35 +157,25 @@ final class SyncExchange {
         return found;
     }
 
-    /**
-     * Finds the members whose status in the packet is outdated. Returns their current statuses as
-     * encoded rumors, to be sent back to the packet's sender.
-     */
-    private List<byte[]> corrections(Packet packet) {
-        List<byte[]> statuses = new ArrayList<>();
+    /** Returns the members whose status in the packet is outdated. */
+    private List<TrackedMember> outdatedIn(Packet packet) {
+        List<TrackedMember> outdated = new ArrayList<>();
         for (Rumor rumor : packet.rumors()) {
             TrackedMember ours = members.get(rumor.about().address());
             if (ours != null && rumor instanceof Rumor.StatusRumor theirs && isLower(theirs, ours)) {
-                statuses.add(RumorCodec.encode(ours.statusRumor(context.now())));
+                outdated.add(ours);
             }
         }
-        return statuses;
+        return outdated;
     }
 
     private static boolean isLower(Rumor.StatusRumor theirs, TrackedMember ours) {
         return theirs.compareTo(ours.id().generation(), ours.incarnation(), ours.status()) < 0;
     }
 
-    private static long version(Rumor rumor) {
-        return ((Rumor.MetadataRumor) rumor).version();
-    }
-
     private void send(NodeId to, List<byte[]> statuses, List<Rumor.MetadataRumor> allMetadata, boolean prefersUdp) {
         Message message = new Message.Gossip();
-        long bytes = 0;
-        for (byte[] status : statuses) {
-            bytes += status.length;
-        }
+        long bytes = statuses.stream().mapToLong(status -> status.length).sum();
         for (Rumor metadata : allMetadata) {
             bytes += RumorCodec.metadataBytes(metadata) + SyncResponder.RUMOR_HEADER_BYTES;
         }

@@ -3,6 +3,7 @@ package io.gossipdiscovery.internal.swim.sync;
 import static io.gossipdiscovery.internal.config.Setting.SYNC_INTERVAL;
 
 import io.gossipdiscovery.internal.swim.gossip.PacketSender;
+import io.gossipdiscovery.internal.swim.gossip.ProtocolPart;
 import io.gossipdiscovery.internal.swim.membership.MemberList;
 import io.gossipdiscovery.internal.swim.membership.TrackedMember;
 import io.gossipdiscovery.internal.swim.message.DropReason;
@@ -27,7 +28,7 @@ import java.util.Set;
  * Answers sync and metadata requests at a limited rate. To prevent amplification attacks, UDP
  * replies are limited to a few packets and go only to members that have answered a probe.
  */
-final class SyncResponder {
+final class SyncResponder extends ProtocolPart {
     /** Maximum number of UDP packets in an answer. Larger answers travel by TCP. */
     static final int MAX_UDP_PACKETS = 4;
 
@@ -49,18 +50,13 @@ final class SyncResponder {
     /** Maximum number of sync and metadata requests per sync interval. More are rejected. */
     static final int REQUESTS_PER_INTERVAL = 1024;
 
-    private final SwimContext context;
-    private final MemberList members;
-    private final PacketSender sender;
     private final TokenBucket requestLimit;
 
     private final TokenBucket byteLimit;
 
     SyncResponder(SwimContext context, MemberList members, PacketSender sender) {
-        this.context = context;
-        this.members = members;
-        this.sender = sender;
-        double perSecond = REQUESTS_PER_INTERVAL / (context.config().nanos(SYNC_INTERVAL) / 1e9);
+        super(context, members, sender);
+        double perSecond = REQUESTS_PER_INTERVAL / (config.nanos(SYNC_INTERVAL) / 1e9);
         this.requestLimit = new TokenBucket(context.timers(), perSecond, REQUESTS_PER_INTERVAL, 0);
         this.byteLimit = new TokenBucket(context.timers(), BYTES_PER_SECOND, BYTES_PER_SECOND, Long.MAX_VALUE);
     }
@@ -69,11 +65,9 @@ final class SyncResponder {
     void handleRequest(Packet packet, Message.SyncRequest request) {
         // Ignore unknown senders and those that have left. A member listed as DEAD does get an
         // answer, because it synchronizes its member list before announcing that it is alive.
-        TrackedMember asker = members.get(packet.sender().address());
-        if (asker == null
-                || !asker.id().equals(packet.sender())
-                || asker.status() == MemberStatus.LEFT
-                || !admit(packet)) {
+        TrackedMember asker = members.get(packet.sender());
+        if (asker == null || asker.status() == MemberStatus.LEFT || !admit(packet)) {
+
             return;
         }
         boolean isUdp = packet.transport() == TransportKind.UDP;
@@ -120,10 +114,7 @@ final class SyncResponder {
         int leftBytes = -1;
         for (DifferingBucket difference : differences) {
             List<byte[]> rumors = rumors(difference, Math.min(room / 2, metadataBytes));
-            int bytes = 0;
-            for (byte[] rumor : rumors) {
-                bytes += rumor.length;
-            }
+            int bytes = rumors.stream().mapToInt(rumor -> rumor.length).sum();
             metadataBytes -= bytes;
             if (bytes > room || bytes > leftBytes && isUdp && parts.size() == MAX_UDP_PACKETS) {
                 if (isUdp && !request.isUdpOnly()) {
@@ -190,8 +181,8 @@ final class SyncResponder {
         Set<NodeId> answered = new LinkedHashSet<>();
         for (int i = 0; i < request.owners().size(); i++) {
             NodeId id = request.owners().get(i);
-            TrackedMember owner = members.get(id.address());
-            if (owner == null || owner.metadata() == null || !owner.id().equals(id) || !answered.add(id)) {
+            TrackedMember owner = members.get(id);
+            if (owner == null || owner.metadata() == null || !answered.add(id)) {
                 continue;
             }
             left -= owner.metadataBytes();
