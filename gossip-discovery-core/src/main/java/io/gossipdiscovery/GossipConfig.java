@@ -17,6 +17,7 @@ import io.gossipdiscovery.annotation.UnstableApi;
 import io.gossipdiscovery.config.DisseminationMode;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.config.SecurityMode;
+import io.gossipdiscovery.internal.config.Setting;
 import io.gossipdiscovery.internal.config.SettingName;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,8 +93,7 @@ public final class GossipConfig {
          * ignored. The default is {@code default}.
          */
         public Builder cluster(String name) {
-            settings = settings.cluster(name);
-            return this;
+            return use(settings.cluster(name));
         }
 
         /**
@@ -104,8 +104,7 @@ public final class GossipConfig {
          * @param port the port, or 0 for any free port
          */
         public Builder bind(String address, int port) {
-            settings = settings.bind(address, port);
-            return this;
+            return use(settings.bind(address, port));
         }
 
         /**
@@ -116,8 +115,7 @@ public final class GossipConfig {
          * @param port the port, or 0 for the one that the node listens on
          */
         public Builder advertise(String address, int port) {
-            settings = settings.bind(it -> it.withAdvertisedAddress(address).withAdvertisedPort(port));
-            return this;
+            return use(settings.bind(it -> it.withAdvertisedAddress(address).withAdvertisedPort(port)));
         }
 
         /**
@@ -128,8 +126,7 @@ public final class GossipConfig {
          *     {@code file:path}. The node resolves names and reads files periodically
          */
         public Builder seeds(String... seeds) {
-            settings = settings.seeds(seeds);
-            return this;
+            return use(settings.seeds(seeds));
         }
 
         /**
@@ -139,8 +136,7 @@ public final class GossipConfig {
          * @param labels at most 256 entries and 16 KiB
          */
         public Builder labels(Map<String, String> labels) {
-            settings = settings.labels(labels);
-            return this;
+            return use(settings.labels(labels));
         }
 
         /**
@@ -150,8 +146,7 @@ public final class GossipConfig {
          * @param keys each as 32 random bytes in Base64
          */
         public Builder keys(String... keys) {
-            settings = settings.security(it -> it.withKeys(List.of(keys)));
-            return this;
+            return use(settings.security(it -> it.withKeys(List.of(keys))));
         }
 
         /**
@@ -159,8 +154,7 @@ public final class GossipConfig {
          * This cannot be combined with {@link #keys}.
          */
         public Builder keyFile(Path file) {
-            settings = settings.security(it -> it.withKeyFile(file.toString()));
-            return this;
+            return use(settings.security(it -> it.withKeyFile(file.toString())));
         }
 
         /**
@@ -168,28 +162,24 @@ public final class GossipConfig {
          * register any service. This cannot be combined with a key.
          */
         public Builder withoutEncryption() {
-            settings = settings.security(it -> it.withMode(SecurityMode.NONE));
-            return this;
+            return use(settings.security(it -> it.withMode(SecurityMode.NONE)));
         }
 
         /**
          * Sets the number of random members that get updates in each gossip round, from 1 to 16.
          */
         public Builder fanOut(int members) {
-            settings = settings.with(FAN_OUT, members);
-            return this;
+            return set(FAN_OUT, members);
         }
 
         /** Sets whether the node pushes updates, pulls them, or does both, which is the default. */
         public Builder disseminationMode(DisseminationMode mode) {
-            settings = settings.with(DISSEMINATION_MODE, mode);
-            return this;
+            return set(DISSEMINATION_MODE, mode);
         }
 
         /** Sets the time between two gossip rounds, from 10 ms to 10 s. */
         public Builder disseminationInterval(Duration interval) {
-            settings = settings.with(DISSEMINATION_INTERVAL, interval);
-            return this;
+            return set(DISSEMINATION_INTERVAL, interval);
         }
 
         /**
@@ -197,8 +187,7 @@ public final class GossipConfig {
          * an MTU of 1,340, also with IPv6.
          */
         public Builder packetBytes(int bytes) {
-            settings = settings.with(PACKET_BYTES, bytes);
-            return this;
+            return set(PACKET_BYTES, bytes);
         }
 
         /**
@@ -206,8 +195,7 @@ public final class GossipConfig {
          * Probes are never delayed.
          */
         public Builder bytesPerSecond(int bytes) {
-            settings = settings.with(BYTES_PER_SECOND, bytes);
-            return this;
+            return set(BYTES_PER_SECOND, bytes);
         }
 
         /**
@@ -215,8 +203,7 @@ public final class GossipConfig {
          * ms to 10 min.
          */
         public Builder syncInterval(Duration interval) {
-            settings = settings.with(SYNC_INTERVAL, interval);
-            return this;
+            return set(SYNC_INTERVAL, interval);
         }
 
         /**
@@ -224,8 +211,7 @@ public final class GossipConfig {
          * min.
          */
         public Builder probeInterval(Duration interval) {
-            settings = settings.with(PROBE_INTERVAL, interval);
-            return this;
+            return set(PROBE_INTERVAL, interval);
         }
 
         /**
@@ -233,8 +219,7 @@ public final class GossipConfig {
          * interval. On a slow network, the node waits longer by itself.
          */
         public Builder probeTimeout(Duration timeout) {
-            settings = settings.with(PROBE_TIMEOUT, timeout);
-            return this;
+            return set(PROBE_TIMEOUT, timeout);
         }
 
         /**
@@ -242,8 +227,7 @@ public final class GossipConfig {
          * 16. They close when a process ends, which reveals a crash immediately.
          */
         public Builder lifelines(int connections) {
-            settings = settings.with(LIFELINES, connections);
-            return this;
+            return set(LIFELINES, connections);
         }
 
         /**
@@ -252,8 +236,7 @@ public final class GossipConfig {
          * the suspicion (Lifeguard §IV-B). It should cover an ordinary pause of the JVM.
          */
         public Builder suspicionMinimum(Duration timeout) {
-            settings = settings.with(SUSPICION_MINIMUM, timeout);
-            return this;
+            return set(SUSPICION_MINIMUM, timeout);
         }
 
         /**
@@ -261,8 +244,7 @@ public final class GossipConfig {
          * applies, from 0 to 16. With fewer confirmations, the suspect gets more time.
          */
         public Builder suspicionConfirmations(int nodes) {
-            settings = settings.with(SUSPICION_CONFIRMATIONS, nodes);
-            return this;
+            return set(SUSPICION_CONFIRMATIONS, nodes);
         }
 
         /**
@@ -270,8 +252,7 @@ public final class GossipConfig {
          * paused process, is declared dead. It ranges from {@link #suspicionMinimum} to 1 h.
          */
         public Builder frozenTimeout(Duration timeout) {
-            settings = settings.with(FROZEN_TIMEOUT, timeout);
-            return this;
+            return set(FROZEN_TIMEOUT, timeout);
         }
 
         /**
@@ -281,6 +262,15 @@ public final class GossipConfig {
          */
         public GossipConfig build() {
             return new GossipConfig(settings.checked());
+        }
+
+        private <T> Builder set(Setting<T> setting, T value) {
+            return use(settings.with(setting, value));
+        }
+
+        private Builder use(NodeConfig changed) {
+            settings = changed;
+            return this;
         }
     }
 }

@@ -83,7 +83,6 @@ public final class NodeClient {
     private static final long PACKET_TIMEOUT_NANOS = 5_000_000_000L;
 
     private final NodeConfig config;
-    private final String cluster;
     private final Seeds seeds;
     private final PacketReader reader;
     private final Supplier<KeyRing> keys;
@@ -111,10 +110,9 @@ public final class NodeClient {
     public NodeClient(NodeConfig config, Supplier<KeyRing> keys) {
         this.keys = keys;
         this.config = config;
-        cluster = config.cluster();
         seeds = Seeds.of(config, List.of());
-        reader = new PacketReader(cluster);
-        cipher = new PacketCipher(cluster, keys.get(), random);
+        reader = new PacketReader(config.cluster());
+        cipher = new PacketCipher(config.cluster(), keys.get(), random);
     }
 
     private static Supplier<KeyRing> fixed(KeyRing keys) {
@@ -445,12 +443,12 @@ public final class NodeClient {
             return new Answer(here, parts);
         } catch (EOFException e) {
             String limit = key.isReadOnly() ? ", or it gets too many read-only requests" : "";
-            throw new IOException("it is no node of cluster '" + cluster + "'" + limit, e);
+            throw new IOException("it is no node of cluster '" + config.cluster() + "'" + limit, e);
         }
     }
 
     private void send(Socket socket, NodeId self, Message message, EncryptionKey key) throws IOException {
-        PacketWriter writer = new PacketWriter(cluster, WireFormat.MAX_TCP_BYTES);
+        PacketWriter writer = new PacketWriter(config.cluster(), WireFormat.MAX_TCP_BYTES);
         writer.begin(self, WireFormat.ANY_GENERATION, message);
         ByteBuffer request;
         synchronized (cipher) {

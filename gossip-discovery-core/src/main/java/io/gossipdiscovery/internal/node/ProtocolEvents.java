@@ -22,8 +22,8 @@ record ProtocolEvents(Node node) implements ProtocolDriver.Owner, SwimListener {
         if (swim.joinState().hasPeer()) {
             node.addressChoice.peerFound();
         }
-        boolean hasJoined = node.join().update(swim.expectsMembers(), swim.hasViewOfPeer(), swim.reachedBy());
-        if (hasJoined && node.joined.complete(null)) {
+        node.join().update(swim.expectsMembers(), swim.hasViewOfPeer(), swim.reachedBy());
+        if (swim.hasViewOfPeer() && node.joined.complete(null)) {
             Address self = node.self().address();
             log.info("Node {} joined cluster '{}' and knows {} members so far", self, node.cluster(), swim.peers() + 1);
         }

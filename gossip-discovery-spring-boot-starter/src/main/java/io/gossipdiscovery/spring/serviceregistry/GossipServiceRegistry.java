@@ -216,7 +216,7 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
             if (isPromotion || name.equals(CANCEL_OVERRIDE)) {
                 overrides.remove(key);
             } else {
-                overrides.put(key, parse(name).orElseThrow(() -> unknown(status)));
+                overrides.put(key, parse(status));
             }
             publishChange(key);
             log.info("An operator set the status of {} to {}", key, name);
@@ -234,15 +234,12 @@ public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration
     }
 
     /** Returns the status with the given name, ignoring case. */
-    private static Optional<InstanceStatus> parse(String name) {
+    private static InstanceStatus parse(String name) {
         return Arrays.stream(InstanceStatus.values())
                 .filter(status -> status.name().equalsIgnoreCase(name.trim()))
-                .findFirst();
-    }
-
-    private static IllegalArgumentException unknown(String status) {
-        return new IllegalArgumentException("'%s' is not a status. Use one of %s, or %s"
-                .formatted(TextSanitizer.of(status), Arrays.toString(InstanceStatus.values()), CANCEL_OVERRIDE));
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("'%s' is not a status. Use one of %s, or %s"
+                        .formatted(TextSanitizer.of(name), Arrays.toString(InstanceStatus.values()), CANCEL_OVERRIDE)));
     }
 
     /**

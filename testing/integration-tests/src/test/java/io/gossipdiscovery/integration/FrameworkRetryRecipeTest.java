@@ -167,7 +167,9 @@ class FrameworkRetryRecipeTest {
         // The libraries differ in what they throw, and Jetty's client may pass the body off as empty.
         Throwable failure = catchThrowable(() -> get(client(library, Http.LIMIT)));
 
-        assertThat(store.arrivals).as("the requests of a call that threw %s", failure).hasSize(1);
+        assertThat(store.arrivals)
+                .as("the requests of a call that threw %s", failure)
+                .hasSize(1);
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A table with named columns that can be printed as aligned text or as JSON. */
 public final class Table {
@@ -43,10 +44,8 @@ public final class Table {
         int[] used = IntStream.range(0, columns.size())
                 .filter(i -> rows.stream().anyMatch(row -> !text(row.get(i)).isEmpty()))
                 .toArray();
-        List<StringBuilder> lines = new ArrayList<>();
-        for (int i = 0; i <= rows.size(); i++) {
-            lines.add(new StringBuilder());
-        }
+        List<StringBuilder> lines =
+                Stream.generate(StringBuilder::new).limit(1 + rows.size()).toList();
         for (int column : used) {
             int start = lines.stream().mapToInt(StringBuilder::length).max().orElse(0);
             for (int i = 0; i < lines.size(); i++) {

@@ -15,14 +15,10 @@ final class ParallelLookup {
 
     private ParallelLookup() {}
 
-    /** Waits for all sources, and returns their results in the same order. Ends early if the thread is interrupted. */
-    static List<SeedLookup> of(List<? extends SeedSource> sources) {
-        return of(sources, Long.MAX_VALUE);
-    }
-
     /**
-     * Like {@link #of(List)}, but once one source has an address, waits only for the grace period. A source that has
-     * not answered by then has no addresses in the result.
+     * Returns the results of the sources in the same order. Once one source has an address, this method waits only for
+     * the grace period, and a source that has not answered by then has no addresses in the result. An interrupt ends
+     * the wait early.
      */
     static List<SeedLookup> of(List<? extends SeedSource> sources, long graceNanos) {
         if (sources.size() == 1 || sources.stream().allMatch(HostSeed::isLiteral)) {

@@ -170,7 +170,7 @@ public final class Seeds implements SeedSource {
      * @throws IllegalStateException if a source failed and no source returned an address
      */
     static List<Address> resolveAll(List<? extends SeedSource> sources) {
-        List<SeedLookup> lookups = ParallelLookup.of(sources);
+        List<SeedLookup> lookups = ParallelLookup.of(sources, Long.MAX_VALUE);
         List<Address> found = addressesOf(lookups);
         for (SeedLookup it : lookups) {
             if (found.isEmpty() && !it.failure().isEmpty()) {

@@ -16,15 +16,12 @@ public final class ListenAddress {
      */
     public static InetSocketAddress parse(Api api, String text) {
         String address = text.strip();
-        InetSocketAddress parsed = HostPort.parse(address.matches("\\d+") ? "127.0.0.1:" + address : address)
+        return HostPort.parse(address.matches("\\d+") ? "127.0.0.1:" + address : address)
                 .filter(HostPort::hasPort)
                 .map(it -> new InetSocketAddress(it.host(), it.port()))
-                .orElse(null);
-        if (parsed != null && !parsed.isUnresolved()) {
-            return parsed;
-        }
-        throw new IllegalArgumentException(
-                "--%s is '%s'. Write a port such as %d for this machine only, or an address of this machine and a port such as 0.0.0.0:%3$d."
-                        .formatted(api, address, api == Api.DNS ? 8600 : 8500));
+                .filter(it -> !it.isUnresolved())
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "--%s is '%s'. Write a port such as %d for this machine only, or an address of this machine and a port such as 0.0.0.0:%3$d."
+                                .formatted(api, address, api == Api.DNS ? 8600 : 8500)));
     }
 }

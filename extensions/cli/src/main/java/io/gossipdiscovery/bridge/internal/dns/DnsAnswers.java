@@ -6,6 +6,7 @@ import io.gossipdiscovery.bridge.internal.runtime.BridgeContext;
 import io.gossipdiscovery.bridge.internal.runtime.BridgeCounters.Count;
 import io.gossipdiscovery.bridge.internal.runtime.CatalogCompleteness;
 import io.gossipdiscovery.bridge.internal.runtime.DnsCache;
+import io.gossipdiscovery.catalog.Catalog;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.model.Subscription;
 import java.io.IOException;
@@ -24,7 +25,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.AAAARecord;
 import org.xbill.DNS.ARecord;
@@ -115,26 +115,21 @@ public final class DnsAnswers {
     /** Begins to look up the host names of instances before a client asks for them. */
     public Subscription watch() {
         GossipDiscovery node = context.node();
-        Subscription watcher = node.watch(
-                node::catalog,
-                catalog -> {
-                    List<Instance> all = new ArrayList<>();
-                    for (String service : catalog.services()) {
-                        all.addAll(node.select(service).instances());
-                    }
-                    lookUpNewHosts(all);
-                },
-                context.loop());
+        Subscription watcher = node.watch(node::catalog, this::lookUpNewHosts, context.loop());
         return () -> {
             watcher.close();
             resolver.close();
         };
     }
 
-    private void lookUpNewHosts(List<Instance> all) {
-        hosts.retain(all.stream().map(Instance::host).collect(Collectors.toSet()));
+    private void lookUpNewHosts(Catalog catalog) {
+        List<String> all = catalog.services().stream()
+                .flatMap(service -> context.node().select(service).instances().stream())
+                .map(Instance::host)
+                .toList();
+        hosts.retain(Set.copyOf(all));
         long now = System.nanoTime();
-        all.stream().filter(it -> !hosts.contains(it.host())).forEach(it -> hosts.get(it.host(), now));
+        all.stream().filter(it -> !hosts.contains(it)).forEach(it -> hosts.get(it, now));
     }
 
     /**

@@ -19,16 +19,12 @@ public final class AllowedAddresses {
      * link-local ones. This method blocks.
      *
      * @param node the address of the local node
-     * @throws UnknownHostException if the name has no allowed address
+     * @throws UnknownHostException if the name has no address at all
      */
     public static List<InetAddress> of(String name, Address node) throws UnknownHostException {
-        List<InetAddress> allowed = Stream.of(InetAddress.getAllByName(name))
+        return Stream.of(InetAddress.getAllByName(name))
                 .filter(it -> InstanceHostValidator.at(node)
                         .allows(Address.of(it, node.port()).host()))
                 .toList();
-        if (allowed.isEmpty()) {
-            throw new UnknownHostException(name + " has no address that other machines may use");
-        }
-        return allowed;
     }
 }

@@ -31,7 +31,7 @@ public final class BackgroundResolver implements DnsCache.Resolver, AutoCloseabl
     private final Lookup lookup;
     private final ThreadPoolExecutor threads;
 
-    public BackgroundResolver(String threadName, Lookup lookup) {
+    public BackgroundResolver(Lookup lookup) {
         this.lookup = lookup;
         threads = new ThreadPoolExecutor(
                 MAX_THREADS,
@@ -39,14 +39,13 @@ public final class BackgroundResolver implements DnsCache.Resolver, AutoCloseabl
                 5,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(MAX_WAITING),
-                new DefaultThreadFactory(threadName, true));
+                new DefaultThreadFactory("gossip-bridge-names", true));
         threads.allowCoreThreadTimeOut(true);
     }
 
     /** Returns a resolver that finds only the {@link AllowedAddresses} of instances. */
     public static BackgroundResolver forInstances(GossipDiscovery node) {
         return new BackgroundResolver(
-                "gossip-bridge-names",
                 name -> AllowedAddresses.of(name, node.self().address()));
     }
 

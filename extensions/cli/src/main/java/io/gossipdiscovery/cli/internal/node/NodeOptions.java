@@ -2,6 +2,7 @@ package io.gossipdiscovery.cli.internal.node;
 
 import io.gossipdiscovery.cli.internal.DefaultPort;
 import io.gossipdiscovery.config.StartFailedException;
+import io.gossipdiscovery.internal.common.DaemonThreads;
 import io.gossipdiscovery.internal.config.DefaultSeeds;
 import io.gossipdiscovery.internal.config.NodeConfig;
 import io.gossipdiscovery.internal.node.Node;
@@ -13,7 +14,6 @@ import io.gossipdiscovery.model.NodeMetadata;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -87,10 +87,8 @@ final class NodeOptions {
     /** Announces to the cluster that the node is leaving, and then closes the node. */
     static void leave(Node node) {
         try (node) {
-            node.leave(GRACE)
-                    .exceptionally(failure -> null) // Peers will notice the closed port anyway.
-                    .completeOnTimeout(null, GRACE.toSeconds() + 1, TimeUnit.SECONDS)
-                    .join();
+            // If the announcement fails, peers notice the closed port anyway.
+            DaemonThreads.await(node.leave(GRACE), GRACE.plusSeconds(1).toNanos());
         }
     }
 

@@ -157,7 +157,7 @@ class DnsAnswersTest {
     void aHostNameFailsUntilItsAddressIsKnown() throws IOException {
         byte[] query = query("named.service.consul", Type.A).toWire();
         CompletableFuture<List<InetAddress>> lookup = new CompletableFuture<>();
-        try (BackgroundResolver resolver = new BackgroundResolver("names", name -> lookup.join())) {
+        try (BackgroundResolver resolver = new BackgroundResolver(name -> lookup.join())) {
             DnsAnswers waiting = new DnsAnswers(bridge.context, () -> true, resolver);
             assertThat(new Message(waiting.answer(query, Transport.UDP)).getRcode())
                     .isEqualTo(Rcode.SERVFAIL);

@@ -1,7 +1,6 @@
 package io.gossipdiscovery.bridge.internal.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.gossipdiscovery.model.Address;
 import java.net.UnknownHostException;
@@ -14,7 +13,7 @@ class AllowedAddressesTest {
     void aNameOfLoopbackHasAddressesOnlyForANodeOnLoopback() throws UnknownHostException {
         assertThat(AllowedAddresses.of("localhost", Address.parse("127.0.0.1:7946")))
                 .isNotEmpty();
-        assertThatExceptionOfType(UnknownHostException.class)
-                .isThrownBy(() -> AllowedAddresses.of("localhost", Address.parse("10.0.0.1:7946")));
+        assertThat(AllowedAddresses.of("localhost", Address.parse("10.0.0.1:7946")))
+                .isEmpty();
     }
 }

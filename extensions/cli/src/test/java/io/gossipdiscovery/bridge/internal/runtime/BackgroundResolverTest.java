@@ -18,7 +18,7 @@ class BackgroundResolverTest {
     private static final List<InetAddress> FOUND = List.of(InetAddress.getLoopbackAddress());
 
     private final CompletableFuture<Void> endOfHanging = new CompletableFuture<>();
-    private final BackgroundResolver resolver = new BackgroundResolver("test-names", this::find);
+    private final BackgroundResolver resolver = new BackgroundResolver(this::find);
 
     @AfterEach
     void stop() {
