@@ -62,7 +62,9 @@ class SuitesTest {
     void theGradleBuildOfTheGuideHasTheVersionsThatWeBuildWith() {
         Pattern versions = Pattern.compile("<spring-(?:boot|cloud).version>([^<]*)");
 
-        assertThat(matches(Pattern.compile("(?:boot' version '|cloud-dependencies:)([^']*)"), read(ROOT.resolve("docs/guide/start.md"))))
+        assertThat(matches(
+                        Pattern.compile("(?:boot' version '|cloud-dependencies:)([^']*)"),
+                        read(ROOT.resolve("docs/guide/start.md"))))
                 .hasSize(2)
                 .isEqualTo(matches(versions, read(ROOT.resolve("pom.xml"))));
     }

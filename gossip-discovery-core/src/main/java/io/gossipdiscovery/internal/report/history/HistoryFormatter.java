@@ -30,7 +30,9 @@ final class HistoryFormatter {
                     });
         }
         if (!probe.helpers().isEmpty()) {
-            text.append("; no reply to ").append(names(probe.helpers().stream())).append(" either");
+            text.append("; no reply to ")
+                    .append(names(probe.helpers().stream()))
+                    .append(" either");
         }
         if (!probe.missingHelpers().isEmpty()) {
             text.append("; no answer to this node from ").append(names(probe.missingHelpers().stream()));

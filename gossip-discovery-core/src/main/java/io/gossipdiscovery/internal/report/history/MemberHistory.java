@@ -69,7 +69,9 @@ final class MemberHistory {
         Member same = before != null && before.id().equals(after.id()) ? before : null;
         latest = after;
         Status last = status;
-        if (named == null || !named.id().equals(after.id()) || after.firstInstance().isPresent()) {
+        if (named == null
+                || !named.id().equals(after.id())
+                || after.firstInstance().isPresent()) {
             named = after;
         }
         status = nextStatus(same, after, now);
@@ -252,7 +254,8 @@ final class MemberHistory {
         }
         Instant diedAt = history.now().minusSeconds(Math.min(dead.ageSeconds(), MAX_AGE_SECONDS));
         int reporters = Math.max(status.reporters(), by.size());
-        // A rumor states a refusal only if it has shortened the suspicion, which takes witnesses. A sole survivor has none.
+        // A rumor states a refusal only if it has shortened the suspicion, which takes witnesses. A sole survivor has
+        // none.
         FailureEvidence evidence = refuses() ? FailureEvidence.CONNECTION_REFUSED : dead.evidence();
         status = new Status(status.since(), evidence, reporters, diedAt, status.instances());
         addReport(Kind.DECLARED_DEAD, "declared dead", by, new Report(names(by), evidence, by.size(), null));

@@ -82,7 +82,8 @@ class CallDiagnoserTest {
 
         assertThat(diagnose()).map(Problem::subject).containsExactly("tax", "billing", "orders");
         assertThat(diagnose().get(1).detail())
-                .isEqualTo("That is 8 of 8 in the last 5 s. 8 of its 18 calls to tax failed in the last 10 s. This affects orders.");
+                .isEqualTo(
+                        "That is 8 of 8 in the last 5 s. 8 of its 18 calls to tax failed in the last 10 s. This affects orders.");
         assertThat(diagnose())
                 .startsWith(new Problem(
                         CALLS_FAIL,
@@ -312,7 +313,9 @@ class CallDiagnoserTest {
         silent.add("orders-1");
         assertThat(diagnose()).isEmpty();
         silent.add("orders-2");
-        assertThat(texts()).containsExactly("No member of orders reports its outgoing calls. They are missing from the call graph.");
+        assertThat(texts())
+                .containsExactly(
+                        "No member of orders reports its outgoing calls. They are missing from the call graph.");
     }
 
     @Test
