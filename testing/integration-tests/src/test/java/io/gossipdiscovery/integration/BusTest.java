@@ -49,6 +49,7 @@ class BusTest {
                     "spring.config.import=file:" + file,
                     "spring.cloud.bus.trace.enabled=true",
                     "spring.cloud.bus.env.enabled=true",
+                    "management.endpoint.env.post.valid-keys-regex=color",
                     // Without it, both carts have one bus id, because they share a JVM.
                     "spring.application.index=" + contexts.size(),
                     "management.endpoints.web.exposure.include=busrefresh,busenv",
