@@ -18,7 +18,7 @@
     <properties>
         <automatic.module.name>io.gossipdiscovery.boot3</automatic.module.name>
         <spring-cloud.version>${boot3.spring-cloud.version}</spring-cloud.version>
-        <spring-boot-admin.version>3.5.11</spring-boot-admin.version>
+        <spring-boot-admin.version>3.5.8</spring-boot-admin.version>
         <boot3.original>${project.basedir}/../integration-tests</boot3.original>
         <!-- Both gateways, each HTTP client, the bus, Devtools, and the modules that serve both versions of Spring Boot. -->
         <boot3.included>**/GatewayTest.java,**/GatewayRestartTest.java,**/ConnectionFaultsTest.java,**/RetryRecipesTest.java,**/SameRequestsTest.java,**/BusTest.java,**/DevtoolsTest.java,

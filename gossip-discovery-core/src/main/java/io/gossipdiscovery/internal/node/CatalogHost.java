@@ -50,6 +50,7 @@ final class CatalogHost implements CatalogDriver.Host {
     }
 
     /** Schedules the pings to the instances that keep calls waiting. Any thread may call this. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the task only queues a command, and is never cancelled
     void sweepIn(long nanos) {
         ProtocolRuntime current = node.runtimes.newest();
         PingSweep pings = node.callers().pings();
