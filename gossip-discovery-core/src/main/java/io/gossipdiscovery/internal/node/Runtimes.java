@@ -29,6 +29,7 @@ final class Runtimes implements Supervisor.Owner {
         return newest;
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // nothing is left to do if logging fails
     private ProtocolRuntime create(NodeId self, EventLoopThread eventLoop, Transport transport) {
         eventLoop.rename("gossip-" + transport.port());
         eventLoop.firstFailure().thenAccept(WarningLogger::logFailure);
