@@ -90,6 +90,14 @@ public record CallSeries(List<Bucket> buckets, long consecutiveErrors) {
         return new CallCounts(sum);
     }
 
+    /** Returns how far back the calls of {@code between(0, age)} reach, because a bucket counts as a whole. */
+    public int reach(int age) {
+        return buckets.stream()
+                .filter(it -> it.fromAge < age)
+                .mapToInt(Bucket::toAge)
+                .reduce(age, Math::max);
+    }
+
     /** Returns the age of the newest bucket, or the length of the series if it has none. */
     public int idleSeconds() {
         return buckets.isEmpty() ? SECONDS : buckets.get(0).fromAge;

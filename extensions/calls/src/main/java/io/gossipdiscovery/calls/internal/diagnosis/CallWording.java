@@ -65,7 +65,7 @@ final class CallWording {
         int age = stated.anomaly().age() + LEAD_SECONDS;
         return ownCalls.stream()
                 .filter(it -> !it.first().service().equalsIgnoreCase(stated.service()))
-                .map(it -> Map.entry(it.first().service(), it.series().between(0, age)))
+                .map(it -> Map.entry(it, it.series().between(0, age)))
                 .filter(it -> it.getValue().errors() > 0)
                 .sorted(Map.Entry.comparingByValue(
                         Comparator.comparingDouble(it -> (double) -it.errors() / it.calls())))
@@ -75,8 +75,8 @@ final class CallWording {
                         "%,d of its %,d calls to %s failed in the last %d s.",
                         it.getValue().errors(),
                         it.getValue().calls(),
-                        it.getKey(),
-                        age))
+                        it.getKey().first().service(),
+                        it.getKey().series().reach(age)))
                 .toList();
     }
 

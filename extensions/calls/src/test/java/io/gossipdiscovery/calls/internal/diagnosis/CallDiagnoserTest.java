@@ -47,6 +47,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -102,6 +104,23 @@ class CallDiagnoserTest {
         assertThat(diagnose()).noneMatch(Problem::affectsCalls);
         pass(20);
         assertThat(diagnose()).isEmpty();
+    }
+
+    @Test
+    void theCallsOfAFailingServiceFitTheirStatedPeriod() {
+        work("shop-1 orders", "orders-1 billing");
+        pass(60);
+        fail("shop-1 orders", "orders-1 billing");
+        Pattern ownCalls = Pattern.compile("of its (\\d+) calls to billing failed in the last (\\d+) s");
+
+        for (int step = 0; step < 20; step++) {
+            pass(7);
+
+            Matcher stated = ownCalls.matcher(String.join(" ", texts()));
+            assertThat(stated.find()).isTrue();
+            // There are two calls a second, and the current second has had none yet.
+            assertThat(Integer.parseInt(stated.group(1))).isEqualTo(2 * (Integer.parseInt(stated.group(2)) - 1));
+        }
     }
 
     @Test
