@@ -289,6 +289,13 @@ test('an event that names a member by its address leads to its instance', () => 
     assert.match(textOf(drawPanel(viewFor(localReport(1), { shown: '127.0.0.1:7947' }))), /orders-1 is up\./);
 });
 
+test('the panel of an instance that does not reply, but is still called, does not say that nobody is affected', () => {
+    const report = localReport(2);
+    report.services.orders.forEach(it => Object.assign(it, { state: 'SUSPECT' }));
+
+    assert.match(textOf(drawPanel(viewFor(report, { shown: 'orders-1' }))), /Calls to orders may fail/);
+});
+
 test('an instance is found by its address as people type or paste it', () => {
     const report = localReport(2);
     const found = query => viewFor(report, { query }).instances.map(it => it.name);

@@ -25,6 +25,9 @@ export function whoIsAffected(it, cluster, calls) {
     if (it.state === 'AVOIDED') {
         return `The calls from ${listOf([...new Set(it.faults.map(fault => fault.caller))])}.`;
     }
+    if (it.callable && isSilent(it)) {
+        return `Calls to ${it.service} may fail, because this application still lists this instance.`;
+    }
     const all = cluster.instances.filter(other => other.service === it.service);
     const nearby = all.filter(other => other.zone === it.zone);
     const left = callable(nearby).length;

@@ -159,7 +159,7 @@ function describeStep(step, self, suspected, names) {
             return [{ at, color: 'well', text: `*Replied* to this node ${path}.` }];
         }
         case 'REFUTED':
-            return [{ at, color: 'well', text: '*Alive.* It refuted this.' }];
+            return [{ at, color: 'well', text: '*Alive.* It refuted the report of its failure.' }];
         default:
             return [{ at, text: `${capitalize(step.text)}.` }];
     }

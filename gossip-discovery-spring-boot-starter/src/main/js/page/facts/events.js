@@ -52,9 +52,9 @@ export function eventText(events, cluster) {
         case 'AGREED':
             return `${form(count, 'agrees', 'agree')} with this node again, after ${time}`;
         case 'ISOLATED':
-            return 'got no more replies from any member';
+            return 'got no reply to several probes in a row';
         case 'RECONNECTED':
-            return `was cut off for ${time}`;
+            return `got replies again after ${time}`;
         case 'PAUSED':
             return `did not run for ${time}. Check its garbage collection and its CPU`;
         default:

@@ -167,14 +167,14 @@ class ClusterPageIT {
         cluster.cutOff("stock-1");
         browser.await("aside .steps", "Suspect.");
         cluster.cutOff();
-        browser.await("aside .steps", "It refuted this.");
+        browser.await("aside .steps", "It refuted the report of its failure.");
         cluster.awaitAgreement();
 
         cluster.kill("stock-1");
 
         browser.await("aside .steps", "because its process has ended");
         assertThat(browser.text("aside .steps"))
-                .doesNotContain("It refuted this.")
+                .doesNotContain("It refuted the report of its failure.")
                 .containsOnlyOnce("Suspect.");
     }
 

@@ -51,7 +51,7 @@ public final class ClusterEventLogger implements Consumer<HistoryEntry> {
                 write(
                         Level.WARN,
                         event,
-                        "No other node replies to this node. It keeps the services it knows. Check its network.");
+                        "Several probes in a row got no reply. This node keeps the services it knows. If the other nodes are running, check its network.");
             case RECONNECTED -> write(Level.INFO, event, "Other nodes reply again");
             default -> {} // other events appear on the cluster page but are not logged
         }
