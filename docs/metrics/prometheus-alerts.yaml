@@ -154,7 +154,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "No other node replies to {{ or $labels.gossip_application $labels.job }} at {{ $labels.instance }}"
+          summary: "{{ or $labels.gossip_application $labels.job }} at {{ $labels.instance }} seems to be cut off from the other nodes"
           description: "It keeps the instances that it knows for 5 minutes. Check the network of its machine."
 
       - alert: GossipClientListOld

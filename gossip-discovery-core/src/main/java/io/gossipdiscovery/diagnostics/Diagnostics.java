@@ -41,8 +41,8 @@ public interface Diagnostics {
     int localHealth();
 
     /**
-     * Returns whether this node seems to be cut off, because no other node replies. An isolated
-     * node keeps its view of the cluster and declares no other node dead.
+     * Returns whether this node seems to be cut off, because several probes in a row got no reply.
+     * An isolated node keeps its view of the cluster and declares no other node dead.
      */
     boolean isIsolated();
 
