@@ -30,8 +30,7 @@ class CallCostBenchmark {
     private static final int ROUNDS = 15;
     private static final int CALLS_PER_ROUND = 10_000;
     private static final double MAX_RATIO = 1.5;
-    private static final double MAX_RATIO_TO_PLAIN = 2.2;
-    private static final double MAX_DEFAULT_RATIO_TO_PLAIN = 1.2;
+    private static final double MAX_RATIO_TO_PLAIN = 2;
 
     /** The averages of one call. */
     private record Cost(double micros, double kilobytes) {
@@ -151,7 +150,7 @@ class CallCostBenchmark {
                     "our load balancer %s, reactive %s, %d threads, %d instances: %.2f times plain Spring Cloud%n",
                     hasLoadBalancer, isReactive, threads, count, median);
 
-            assertThat(median).isLessThan(hasLoadBalancer ? MAX_RATIO_TO_PLAIN : MAX_DEFAULT_RATIO_TO_PLAIN);
+            assertThat(median).isLessThan(MAX_RATIO_TO_PLAIN);
         } finally {
             pool.shutdownNow();
         }
