@@ -57,6 +57,11 @@ final class Siblings {
         return usualNanos == 0 ? FIRST_LATE_NANOS : LATE_FACTOR * usualNanos + GRACE_NANOS;
     }
 
+    /** Returns whether an instance answers so quickly that it seems to skip the work. */
+    boolean isTooQuick(TrackedInstance it) {
+        return it.averageNanos() > 0 && LATE_FACTOR * it.averageNanos() < usualNanos;
+    }
+
     /** Returns whether a call has waited half the time until it is late. */
     boolean hasLongCall(long nowNanos) {
         return !waiting.isEmpty() && nowNanos - waiting.element().startNanos > lateNanos() / 2;
