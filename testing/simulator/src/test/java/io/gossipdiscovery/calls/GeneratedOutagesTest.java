@@ -66,15 +66,19 @@ class GeneratedOutagesTest {
         double gap = dice.logUniform(0.02, 1);
         boolean isBlocking = dice.chance(0.5);
         int threads = isBlocking ? (int) dice.logUniform(10, 200) : Integer.MAX_VALUE;
+        double timeout = dice.logUniform(0.5, 60);
+        double deadline = dice.logUniform(0.5, 60);
         Consumer<Call<Instance>> fault = dice.oneOf(List.of(
                 call -> {},
-                day.ends(Outcome.TIMEOUT, dice.logUniform(0.5, 60)),
-                day.ends(Outcome.CANCELLED, dice.logUniform(0.5, 60)),
+                day.ends(Outcome.TIMEOUT, timeout),
+                day.ends(Outcome.CANCELLED, deadline),
                 day.ends(Outcome.BAD_GATEWAY, dice.logUniform(0.001, 60)),
                 day.ends(Outcome.UNAVAILABLE, dice.logUniform(0.001, 20)),
                 call -> call.end(ConnectionFailure.BROKEN, day.timeline.nanos()),
                 call -> call.end(ConnectionFailure.TLS, day.timeline.nanos())));
-        Consumer<Call<Instance>> success = day.ends(Outcome.SUCCESS, dice.logUniform(0.005, 1));
+        // A call can only have succeeded before its caller would have given it up.
+        double usual = Math.min(dice.logUniform(0.005, 1), 0.99 * Math.min(timeout, deadline));
+        Consumer<Call<Instance>> success = day.ends(Outcome.SUCCESS, usual);
         day.every(gap, 0, from + 120, () -> {
             if (day.waiting < threads) {
                 day.call(isBlocking, day.timeline.now() < from ? success : fault);

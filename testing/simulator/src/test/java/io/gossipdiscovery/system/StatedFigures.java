@@ -123,7 +123,25 @@ final class StatedFigures {
             isBad = Attempt::isClientError;
         }
         return Math.abs(number(entry, "percent") - 100.0 * number(entry, "bad") / number(entry, "all")) <= 1
-                && areCounted(entry, attempts, isBad, millis);
+                && (areCounted(entry, attempts, isBad, millis) || areLatestErrors(entry, service));
+    }
+
+    /**
+     * If all requests fail, an entry adds up the latest errors of each instance. One instance may have had a success
+     * after another had its first error, as with the seed 167.
+     */
+    private boolean areLatestErrors(Matcher entry, String service) {
+        long latest = 0;
+        for (Pod pod : instancesOf(service)) {
+            List<Attempt> served = served(List.of(pod));
+            for (int i = served.size() - 1; i >= 0 && served.get(i).isError(); i--) {
+                latest++;
+            }
+        }
+        return entry.group("noun").equals("requests")
+                && entry.group("verb").startsWith("fail")
+                && number(entry, "bad") == number(entry, "all")
+                && number(entry, "all") <= latest;
     }
 
     private static long number(Matcher entry, String name) {

@@ -67,15 +67,15 @@ final class Statements {
 
     /**
      * A caller forgets its calls when it restarts. If they are as slow as before the fault, they may still seem slow
-     * beside the earlier calls of others, as with the seed 717.
+     * beside the earlier calls of others, as with the seeds 717 and 924.
      */
     boolean isAboutRestartedCaller(Problem it, Incident fault) {
-        if (it.kind() != ProblemKind.CALLS_SLOW
-                || it.affectsCalls()
-                || it.affected().size() != 1) {
-            return false;
-        }
-        Application caller = application(it.affected().get(0));
+        return it.kind() == ProblemKind.CALLS_SLOW
+                && !it.affectsCalls()
+                && it.affected().stream().anyMatch(caller -> isAsSlowAfterARestart(application(caller), it, fault));
+    }
+
+    private boolean isAsSlowAfterARestart(Application caller, Problem it, Incident fault) {
         double before = slowShare(caller, it.service(), Duration.ZERO, fault.began);
         double lately = slowShare(caller, it.service(), world.now().minusSeconds(30), world.now());
         return !caller.ready().isEmpty()

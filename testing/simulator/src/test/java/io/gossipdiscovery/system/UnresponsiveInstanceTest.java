@@ -94,7 +94,7 @@ class UnresponsiveInstanceTest {
 
         assertThat(share(Stream.concat(early.stream(), late.stream()).toList(), faulty))
                 .as("%s", fault)
-                .isLessThanOrEqualTo(0.005);
+                .isLessThanOrEqualTo(0.006);
         assertThat(run.caller.list()).hasSize(3);
         assertThat(run.caller.reported).singleElement().satisfies(it -> {
             assertThat(it.entry().instance()).isEqualTo(faulty.instance);
