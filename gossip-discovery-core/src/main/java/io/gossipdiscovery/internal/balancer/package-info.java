@@ -38,9 +38,10 @@
  *       sibling takes the turn if its suspicion is lower by {@code NOISE}, it has room, and it rejects no more calls
  *       than the suspect. Two shares measure the rejections: that of all calls without success, and the same share
  *       without the 3xx and the 4xx other than 429. Each may be {@code DEVIATIONS} = 2 standard deviations higher on
- *       the sibling. If statuses are judged and most calls of the suspect are good, a sibling also takes no turn while
- *       it answers {@code LATE_FACTOR} times quicker than usual. Neither rejections nor durations are compared if the
- *       suspect is unreachable. If no sibling takes the turn, the suspect keeps it.
+ *       the sibling. If statuses are judged, a sibling that answers {@code LATE_FACTOR} times quicker than usual
+ *       takes no turn from a suspect whose calls are mostly good, and whose rejections are mostly 3xx and 4xx. Neither
+ *       rejections nor durations are compared if the suspect is unreachable. If no sibling takes the turn, the suspect
+ *       keeps it.
  *   <li><b>Room</b> ({@code ConcurrencyLimit}). The calls that an instance takes over are its <em>extra</em> calls. An
  *       instance has room while fewer extra calls run on it than its limit allows. Its <em>baseline</em> is its
  *       duration without extra calls. Each answer changes the limit by up to one call. An answer within {@code GRACE}
