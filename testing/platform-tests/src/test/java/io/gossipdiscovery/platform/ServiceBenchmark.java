@@ -47,7 +47,7 @@ class ServiceBenchmark {
     private record Sample(Calls byDefault, Calls balanced) {}
 
     private final StringBuilder table = new StringBuilder(
-            "| failed calls | gossip-discovery | with its load balancer | `Service`, keep-alive connections | `Service`, a new connection for each call |\n|---|---|---|---|---|\n");
+            "| failed calls | the starter | with the calls module | `Service`, keep-alive connections | `Service`, a new connection for each call |\n|---|---|---|---|---|\n");
 
     private final Shop shop;
     private final Namespace namespace;
