@@ -211,10 +211,8 @@ final class Cluster implements AutoCloseable {
     }
 
     /** The instances whose ids match {@code failing} answer with an error. */
-    private void call(String service, ServiceInstance chosen, String failing) {
-        Object answer = chosen.getInstanceId().matches(failing)
-                ? new ResponseData(HttpStatus.BAD_GATEWAY, null, null, null)
-                : "answer";
+    private void call(String service, ServiceInstance chosen, String failing, HttpStatus error) {
+        Object answer = chosen.getInstanceId().matches(failing) ? new ResponseData(error, null, null, null) : "answer";
         try {
             application.getBean(LoadBalancerClient.class).execute(service, chosen, instance -> answer);
         } catch (IOException e) {
@@ -234,17 +232,24 @@ final class Cluster implements AutoCloseable {
                 .findFirst()
                 .orElseThrow();
         calls.scheduleWithFixedDelay(
-                () -> call(service, balancer.choose(service), failing), 0, 20, TimeUnit.MILLISECONDS);
-        calls.scheduleWithFixedDelay(() -> call(service, bad, failing), 1, 1, TimeUnit.SECONDS);
+                () -> call(service, balancer.choose(service), failing, HttpStatus.BAD_GATEWAY),
+                0,
+                20,
+                TimeUnit.MILLISECONDS);
+        calls.scheduleWithFixedDelay(() -> call(service, bad, failing, HttpStatus.BAD_GATEWAY), 1, 1, TimeUnit.SECONDS);
     }
 
     /**
-     * Lets the application call a service whose instances all fail, until the cluster is closed.
+     * Lets the application call a service whose instances all answer 500, until the cluster is closed.
+     * A 502 would become an outage after 30 seconds, which a test on a busy machine can reach.
      */
     void keepFailing(String service) {
         LoadBalancerClient balancer = application.getBean(LoadBalancerClient.class);
         calls.scheduleWithFixedDelay(
-                () -> call(service, balancer.choose(service), ".*"), 0, 100, TimeUnit.MILLISECONDS);
+                () -> call(service, balancer.choose(service), ".*", HttpStatus.INTERNAL_SERVER_ERROR),
+                0,
+                100,
+                TimeUnit.MILLISECONDS);
     }
 
     /**
