@@ -43,10 +43,8 @@ class GeneratedScenariosTest {
             softly.assertThat(results.describe(it -> it.excess() > 20)).hasSizeLessThanOrEqualTo(1);
             softly.assertThat(results.max(Comparison::excess)).isLessThanOrEqualTo(30);
             softly.assertThat(results.failureRatio()).isLessThanOrEqualTo(0.75);
-            // Heavy requests can build a queue on one busy instance, which is then slower than its siblings for a
-            // while.
-            softly.assertThat(accusingPercent).isLessThanOrEqualTo(5);
-            softly.assertThat(accusingAlikePercent).isLessThanOrEqualTo(5);
+            softly.assertThat(accusingPercent).isLessThanOrEqualTo(4);
+            softly.assertThat(accusingAlikePercent).isLessThanOrEqualTo(4);
             softly.assertThat(namedPercent).isGreaterThanOrEqualTo(90);
         });
     }
