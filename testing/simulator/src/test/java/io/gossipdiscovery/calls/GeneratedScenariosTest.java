@@ -66,6 +66,14 @@ class GeneratedScenariosTest {
         assertThat(ScenarioRun.compare(scenario).ours().accusingRuns).isZero();
     }
 
+    /** In these scenarios, a few heavy requests sometimes occupy all workers of an instance. */
+    @ParameterizedTest
+    @ValueSource(longs = {15, 1101, 5389, 5596})
+    void aPassingQueueIsNoEvidenceAgainstAnInstance(long seed) {
+        assertThat(ScenarioRun.compare(ScenarioGenerator.generate(seed)).ours().accusingRuns)
+                .isZero();
+    }
+
     @Test
     void aConditionOfAllInstancesDoesNotMakeTheBalancerUnsafe() {
         Results<Scenario> results = Results.of(
