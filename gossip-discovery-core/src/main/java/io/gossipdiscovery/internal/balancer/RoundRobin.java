@@ -22,20 +22,19 @@ public final class RoundRobin {
         shift();
     }
 
-    int next(int size) {
+    /** If the call may be a retry, a new round does not begin with the entry that had the last turn. */
+    int next(int size, boolean mayBeRetry) {
         int inRound = Math.floorMod(turn.getAndIncrement(), size);
         if (inRound == 0 && isShiftDue) {
+            int last = (offset + size - 1) % size;
             shift();
+            offset += mayBeRetry && offset % size == last ? 1 : 0;
         }
         return (inRound + offset) % size;
     }
 
     void shiftAfterThisRound() {
         isShiftDue = true;
-    }
-
-    void cancelShift() {
-        isShiftDue = false;
     }
 
     private void shift() {

@@ -345,6 +345,27 @@ class ServiceCallsTest {
         assertThat(called).contains(1).doesNotContainSequence(1, 1);
     }
 
+    /** With a single failure now and then, the instance is in doubt, but keeps its turns. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theRetryOfACallWithoutAResponseGoesToAnotherInstance(boolean timesOut) {
+        stock = new CalledInstances(1, 2);
+        stock.callFor(10);
+
+        for (int i = 0; i < 100; i++) {
+            int failing = stock.pick();
+            Call<Integer> call = stock.start(failing);
+            if (timesOut) {
+                stock.pass(ofSeconds(1));
+                call.end(Outcome.TIMEOUT, stock.now);
+            } else {
+                call.end(ConnectionFailure.BROKEN, stock.now);
+            }
+
+            assertThat(stock.callFor(1 + i % 2).get(0)).isNotEqualTo(failing);
+        }
+    }
+
     private void refuseBesideAFullSibling() {
         stock = new CalledInstances(1, 2);
         stock.callFor(10);
