@@ -5,15 +5,12 @@ import static io.gossipdiscovery.integration.Http.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossipdiscovery.calls.internal.balancer.CandidateSubset;
 import io.gossipdiscovery.calls.internal.balancer.PriorityBalancer;
 import io.gossipdiscovery.catalog.CatalogEntry;
 import io.gossipdiscovery.integration.Callers.Caller;
 import io.gossipdiscovery.internal.balancer.Outcome;
-import io.gossipdiscovery.internal.calls.CallStatistics;
 import io.gossipdiscovery.model.Instance;
 import io.gossipdiscovery.spring.calls.internal.loadbalancer.ServiceBalancers;
-import io.gossipdiscovery.spring.internal.loadbalancer.CalledService;
 import io.gossipdiscovery.spring.node.GossipNode;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,7 +20,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -84,7 +80,8 @@ class OutlierInstanceTest {
     @MethodSource("clients")
     void callsLeaveAnInstanceThatAnswersWithErrors(String client) {
         Caller caller = register(client, sick.port());
-        raiseTheUsualLatency(caller);
+        // With calls of a day, no pause of this JVM can make the healthy instance look overloaded.
+        reportHealthyCalls(caller, Duration.ofDays(1));
         sick.answerWith("500 Internal Server Error");
 
         for (int i = 0; i < CALLS; i++) {
@@ -99,6 +96,7 @@ class OutlierInstanceTest {
     @MethodSource("clients")
     void callsLeaveAnInstanceThatHangs(String client) {
         Caller caller = register(client, sick.port());
+        reportHealthyCalls(caller, Duration.ofMillis(100));
         sick.neverAnswer();
 
         for (int i = 0; i < CALLS; i++) {
@@ -107,8 +105,7 @@ class OutlierInstanceTest {
             calls.add(call);
             until(() -> call.isDone() || sick.arrivals.size() > hanging);
             if (!call.isDone()) {
-                // The call has not timed out, but becomes a backlog after twice the usual duration.
-                awaitAvoidance(caller);
+                awaitLateness(caller);
             }
         }
 
@@ -129,22 +126,18 @@ class OutlierInstanceTest {
         assertThat(sick.arrivals).isNotEmpty();
     }
 
-    /**
-     * Reports one very long call to the healthy instance, so that no real call counts as slow. Otherwise, one pause of
-     * this JVM during a call would make that instance look overloaded, and the sick one would keep its share.
-     */
-    private void raiseTheUsualLatency(Caller caller) {
+    /** Reports successes of both instances, because an instance is judged by what its siblings have shown. */
+    private static void reportHealthyCalls(Caller caller, Duration each) {
         // A choice without a call creates the balancer and updates its instances.
         LoadBalancerClientFactory factory = caller.application().getBean(LoadBalancerClientFactory.class);
         Mono.from(factory.getInstance(SERVICE).choose()).block(LIMIT);
 
         PriorityBalancer<ServiceInstance> balancer = balancerOf(caller);
         long now = System.nanoTime();
-        ServiceInstance good = balancer.offer(CandidateSubset.ALL, now).stream()
-                .filter(it -> it.getPort() == healthy.port())
-                .findAny()
-                .orElseThrow();
-        balancer.start(good, now - Duration.ofDays(1).toNanos()).end(Outcome.SUCCESS, now);
+        for (int i = 0; i < 2 * CALLS; i++) {
+            ServiceInstance next = balancer.pick(List.of(), now).orElseThrow();
+            balancer.start(next, now - each.toNanos()).end(Outcome.SUCCESS, now);
+        }
     }
 
     private static PriorityBalancer<ServiceInstance> balancerOf(Caller caller) {
@@ -155,31 +148,10 @@ class OutlierInstanceTest {
                 .balancer();
     }
 
-    /**
-     * A pause of this JVM can make the healthy instance look too busy to take over, and only
-     * further successes change that. No real calls run during this wait, so a long wait reports
-     * some.
-     */
-    private void awaitAvoidance(Caller caller) {
+    private static void awaitLateness(Caller caller) {
         PriorityBalancer<ServiceInstance> balancer = balancerOf(caller);
-        AtomicInteger polls = new AtomicInteger();
-        until(() -> {
-            long now = System.nanoTime();
-            List<ServiceInstance> picks = Stream.generate(
-                            () -> balancer.pick(List.of(), now).orElseThrow())
-                    .limit(2)
-                    .toList();
-            ServiceInstance good = picks.stream()
-                    .filter(it -> it.getPort() == healthy.port())
-                    .findAny()
-                    .orElse(null);
-            if (good != null && polls.incrementAndGet() > 500) {
-                CallStatistics seen = balancer.snapshot(now).statistics().get(CalledService.targetOf(good));
-                Duration usual = seen == null ? Duration.ZERO : seen.time();
-                balancer.start(good, now - usual.toNanos()).end(Outcome.SUCCESS, now);
-            }
-            return picks.stream().noneMatch(it -> it.getPort() == sick.port());
-        });
+        until(() -> balancer.snapshot(System.nanoTime()).statistics().values().stream()
+                .allMatch(it -> it.running() == 0));
     }
 
     Stream<String> clients() {
