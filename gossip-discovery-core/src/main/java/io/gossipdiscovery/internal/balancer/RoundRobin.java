@@ -28,13 +28,19 @@ public final class RoundRobin {
         if (inRound == 0 && isShiftDue) {
             int last = (offset + size - 1) % size;
             shift();
-            offset += mayBeRetry && offset % size == last ? 1 : 0;
+            if (mayBeRetry && offset % size == last) {
+                offset++;
+            }
         }
         return (inRound + offset) % size;
     }
 
     void shiftAfterThisRound() {
         isShiftDue = true;
+    }
+
+    void cancelShift() {
+        isShiftDue = false;
     }
 
     private void shift() {

@@ -366,6 +366,27 @@ class ServiceCallsTest {
         }
     }
 
+    @Test
+    void anEndpointThatTimesOutAtEverySecondCallDoesNotStayWithOneInstance() {
+        stock = new CalledInstances(1, 2);
+        stock.callFor(10);
+        List<Integer> timedOut = new ArrayList<>();
+
+        for (int i = 0; i < 400; i++) {
+            boolean timesOut = i % 2 == 1;
+            int instance = stock.pick();
+            stock.ends(timesOut ? Outcome.TIMEOUT : Outcome.SUCCESS, timesOut ? ofSeconds(1) : QUICK)
+                    .accept(stock.start(instance));
+            stock.pass(ofSeconds(1));
+            if (timesOut) {
+                timedOut.add(instance);
+            }
+        }
+
+        assertThat(share(timedOut, 1)).isBetween(0.3, 0.7);
+        assertThat(stock.events()).isEmpty();
+    }
+
     private void refuseBesideAFullSibling() {
         stock = new CalledInstances(1, 2);
         stock.callFor(10);
