@@ -19,18 +19,17 @@ public final class RoundRobin {
     /** Begins at a random entry, so that applications that start together do not all call the same instance first. */
     public RoundRobin(DoubleSupplier random) {
         this.random = random;
-        shift();
+        offset = randomOffset();
     }
 
     /** If the call may be a retry, a new round does not begin with the entry that had the last turn. */
     int next(int size, boolean mayBeRetry) {
         int inRound = Math.floorMod(turn.getAndIncrement(), size);
         if (inRound == 0 && isShiftDue) {
+            isShiftDue = false;
             int last = (offset + size - 1) % size;
-            shift();
-            if (mayBeRetry && offset % size == last) {
-                offset++;
-            }
+            int drawn = randomOffset();
+            offset = mayBeRetry && drawn % size == last ? drawn + 1 : drawn;
         }
         return (inRound + offset) % size;
     }
@@ -43,8 +42,7 @@ public final class RoundRobin {
         isShiftDue = false;
     }
 
-    private void shift() {
-        isShiftDue = false;
-        offset = (int) (random.getAsDouble() * Short.MAX_VALUE);
+    private int randomOffset() {
+        return (int) (random.getAsDouble() * Short.MAX_VALUE);
     }
 }
