@@ -9,8 +9,8 @@
  * <ol>
  *   <li><b>Turns</b> ({@code RoundRobin}). Calls go round robin. If requests come in a fixed order, one instance could
  *       get all the slow ones. The next round therefore begins at a random instance while any instance has some
- *       suspicion, or while a call is half way to being late. It does not begin with an instance that has just
- *       failed and is no suspect yet, because the next call may be a retry.
+ *       suspicion, or while a call is half way to being late. If an instance that is no suspect has just failed with
+ *       a bad call, the next call may be a retry. A round then does not begin where the last one ended.
  *   <li><b>Late</b> ({@code Siblings}). A call is late once it has waited {@code LATE_FACTOR} = 5 times the usual
  *       duration plus {@code GRACE} = 100 ms. Before the first success, a call is late after {@code FIRST_LATE} = 30 s.
  *       Each instance has an average duration, which covers {@code WINDOW} = 100 successes, and the usual duration is

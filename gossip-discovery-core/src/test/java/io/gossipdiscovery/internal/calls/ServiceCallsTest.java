@@ -366,16 +366,18 @@ class ServiceCallsTest {
         }
     }
 
-    @Test
-    void anEndpointThatTimesOutAtEverySecondCallDoesNotStayWithOneInstance() {
+    @ParameterizedTest
+    @CsvSource({"SUCCESS, 10, 1", "ABANDONED, 1, 0", "ABANDONED, 1, 1", "ABANDONED, 10, 0", "ABANDONED, 10, 1"})
+    void anEndpointThatTimesOutAtEverySecondCallDoesNotStayWithOneInstance(
+            Outcome ofOtherCalls, int healthySeconds, int firstTimeout) {
         stock = new CalledInstances(1, 2);
-        stock.callFor(10);
+        stock.callFor(healthySeconds);
         List<Integer> timedOut = new ArrayList<>();
 
         for (int i = 0; i < 400; i++) {
-            boolean timesOut = i % 2 == 1;
+            boolean timesOut = i % 2 == firstTimeout;
             int instance = stock.pick();
-            stock.ends(timesOut ? Outcome.TIMEOUT : Outcome.SUCCESS, timesOut ? ofSeconds(1) : QUICK)
+            stock.ends(timesOut ? Outcome.TIMEOUT : ofOtherCalls, timesOut ? ofSeconds(1) : QUICK)
                     .accept(stock.start(instance));
             stock.pass(ofSeconds(1));
             if (timesOut) {
