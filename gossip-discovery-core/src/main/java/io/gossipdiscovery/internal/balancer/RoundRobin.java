@@ -19,17 +19,13 @@ public final class RoundRobin {
     /** Begins at a random entry, so that applications that start together do not all call the same instance first. */
     public RoundRobin(DoubleSupplier random) {
         this.random = random;
-        offset = randomOffset();
+        shift();
     }
 
-    /** If the call may be a retry, a new round does not begin with the entry that had the last turn. */
-    int next(int size, boolean mayBeRetry) {
+    int next(int size) {
         int inRound = Math.floorMod(turn.getAndIncrement(), size);
         if (inRound == 0 && isShiftDue) {
-            isShiftDue = false;
-            int last = (offset + size - 1) % size;
-            int drawn = randomOffset();
-            offset = mayBeRetry && drawn % size == last ? drawn + 1 : drawn;
+            shift();
         }
         return (inRound + offset) % size;
     }
@@ -42,7 +38,8 @@ public final class RoundRobin {
         isShiftDue = false;
     }
 
-    private int randomOffset() {
-        return (int) (random.getAsDouble() * Short.MAX_VALUE);
+    private void shift() {
+        isShiftDue = false;
+        offset = (int) (random.getAsDouble() * Short.MAX_VALUE);
     }
 }

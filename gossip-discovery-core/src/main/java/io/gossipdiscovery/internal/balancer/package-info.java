@@ -9,8 +9,7 @@
  * <ol>
  *   <li><b>Turns</b> ({@code RoundRobin}). Calls go round robin. If requests come in a fixed order, one instance could
  *       get all the slow ones. The next round therefore begins at a random instance while any instance has some
- *       suspicion, or while a call is half way to being late. If an instance that is no suspect has just failed with
- *       a bad call, the next call may be a retry. A round then does not begin where the last one ended.
+ *       suspicion, or while a call is half way to being late.
  *   <li><b>Late</b> ({@code Siblings}). A call is late once it has waited {@code LATE_FACTOR} = 5 times the usual
  *       duration plus {@code GRACE} = 100 ms. Before the first success, a call is late after {@code FIRST_LATE} = 30 s.
  *       Each instance has an average duration, which covers {@code WINDOW} = 100 successes, and the usual duration is
@@ -43,6 +42,8 @@
  *       takes no turn from a suspect whose calls are mostly good, and whose rejections are mostly 3xx and 4xx. Neither
  *       rejections nor durations are compared if the suspect is unreachable. If no sibling takes the turn, the suspect
  *       keeps it.
+ *   <li><b>Retries.</b> If the latest call has ended without a response, the next one may repeat it. Its instance then
+ *       takes over no turn, and offers its own turn to any sibling that has room, even to a suspect.
  *   <li><b>Room</b> ({@code ConcurrencyLimit}). The calls that an instance takes over are its <em>extra</em> calls. An
  *       instance has room while fewer extra calls run on it than its limit allows. Its <em>baseline</em> is its
  *       duration without extra calls. Each answer changes the limit by up to one call. An answer within {@code GRACE}
