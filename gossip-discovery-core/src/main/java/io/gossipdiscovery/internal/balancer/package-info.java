@@ -42,8 +42,9 @@
  *       takes no turn from a suspect whose calls are mostly good, and whose rejections are mostly 3xx and 4xx. Neither
  *       rejections nor durations are compared if the suspect is unreachable. If no sibling takes the turn, the suspect
  *       keeps it.
- *   <li><b>Retries.</b> If the latest call has ended without a response, the next one may repeat it. Its instance then
- *       takes over no turn, and offers its own turn to any sibling that has room, even to a suspect.
+ *   <li><b>Retries.</b> If a call to the instance that was called last ends without a response, the next call may
+ *       repeat it. For that call, the instance takes over no turn, and hands its own turn to the first asked sibling
+ *       that has room, even to a suspect.
  *   <li><b>Room</b> ({@code ConcurrencyLimit}). The calls that an instance takes over are its <em>extra</em> calls. An
  *       instance has room while fewer extra calls run on it than its limit allows. Its <em>baseline</em> is its
  *       duration without extra calls. Each answer changes the limit by up to one call. An answer within {@code GRACE}
