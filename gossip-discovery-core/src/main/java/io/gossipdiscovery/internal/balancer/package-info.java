@@ -44,7 +44,8 @@
  *       keeps it.
  *   <li><b>Retries.</b> If a call to the instance that was called last ends without a response, the next call may
  *       repeat it. For that call, the instance takes over no turn, and hands its own turn to the first asked sibling
- *       that has room, even to a suspect.
+ *       that has room, even to a suspect. After a bad status from an instance that is no suspect, the next round only
+ *       keeps the order of the last one.
  *   <li><b>Room</b> ({@code ConcurrencyLimit}). The calls that an instance takes over are its <em>extra</em> calls. An
  *       instance has room while fewer extra calls run on it than its limit allows. Its <em>baseline</em> is its
  *       duration without extra calls. Each answer changes the limit by up to one call. An answer within {@code GRACE}
